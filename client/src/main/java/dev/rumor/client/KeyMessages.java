@@ -79,7 +79,7 @@ final class KeyMessages {
     static Events fromProtobuf(WatchReply reply) {
         List<KeyEvent> events = new ArrayList<>();
         Map<KeyValue, KeyAttributes> attributes = new HashMap<>();
-        if (reply.getReset() || reply.getNewRights()) {
+        if (reply.getReset()) {
             events.add(new KeyEvent.Reset());
         }
         for (dev.rumor.proto.client.v2.KeyEvent event : reply.getEventsList()) {

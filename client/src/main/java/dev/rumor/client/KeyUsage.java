@@ -34,8 +34,7 @@ public record KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
         COMPLETE(""),
         INCOMPLETE("the member has not noted all reads of the last 30 days"),
         SILENT("the member has not answered"),
-        ABSENT("the member is absent"),
-        TOO_OLD("the member runs a release before 0.4");
+        ABSENT("the member is absent");
 
         private final String reason;
 

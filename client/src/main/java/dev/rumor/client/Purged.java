@@ -5,16 +5,13 @@ import org.jspecify.annotations.NullMarked;
 
 /// The result of a purge.
 ///
-/// @param remainsIn the places in which the values remain: [#RECORD_LOG], [#OLDER_RELEASE], or `rollout ID` for a
+/// @param remainsIn the places in which the values remain: [#RECORD_LOG], or `rollout ID` for a
 ///     rollout that has not ended. Empty if the values leave all files
 @NullMarked
 public record Purged(Acknowledgement acknowledgement, List<String> remainsIn) {
 
     /// The log of the node has retained broadcasts before the values, and the request did not allow their deletion.
     public static final String RECORD_LOG = "record log";
-
-    /// Members of release 0.3 remove the values only from their history.
-    public static final String OLDER_RELEASE = "members of release 0.3";
 
     public Purged {
         remainsIn = List.copyOf(remainsIn);

@@ -981,7 +981,7 @@ public final class RumorClient implements AutoCloseable {
                 historyRequest(request, wait.within(), AnsweredCase.WRITE).getWrite();
         return new Purged(
                 RecordMessages.fromProtobuf(reply.getWritten(), wait),
-                reply.hasErasure() ? reply.getErasure().getRemainsInList() : List.of(Purged.OLDER_RELEASE));
+                reply.getErasure().getRemainsInList());
     }
 
     private ClientReply historyRequest(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {

@@ -139,11 +139,6 @@ class AgentRoutesIT {
         ConsulPort port = ConsulPort.start(name, Map.of("seeds", address, "data-dir", "" + directory.resolve(name)));
         awaitStatuses(port.ready(), "1", "1");
         awaitStatuses(seed, "1", "1");
-        // Until the cluster version has risen, a member that stops turns absent only after a timeout.
-        EVENTUALLY.until(() -> {
-            var versions = port.node().rumor().versions();
-            return versions.daemon().startsWith(versions.cluster() + ".");
-        });
         return port;
     }
 

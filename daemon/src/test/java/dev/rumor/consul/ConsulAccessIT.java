@@ -156,14 +156,6 @@ class ConsulAccessIT {
     }
 
     @Test
-    void onlyFlagsNeedTheNewClusterVersion() throws IOException {
-        try (ConsulPort port = ConsulPort.start("n1", Map.of("max-cluster-version", "0.2"))) {
-            port.ready().ok("PUT kv/a?flags=0 1");
-            assertThat(port.expect(503, "PUT kv/a?flags=1 2").body()).contains("0.3");
-        }
-    }
-
-    @Test
     void aNodeThatHasNotSynchronisedNeverReportsAbsence() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 ConsulPort port = ConsulPort.start("n1", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort()))) {

@@ -175,13 +175,6 @@ class FrontEndContractTest {
         assertThat(frontEnd.list("")).containsExactly("first=v");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aFeatureOfAHigherClusterVersionNamesTheMembers(Kind kind) throws IOException {
-        start(kind, Map.of("max-payload", "8MiB", "max-cluster-version", "0.2"));
-        assertFails(ErrorCode.NEEDS_UPGRADE, "upgrade n1", () -> write(KeyChange.set("k", new byte[8 << 20])));
-    }
-
     /// The application of an embedded node has all rights.
     @ParameterizedTest
     @EnumSource(names = {"CLIENT_PROTOCOL", "HTTP"})

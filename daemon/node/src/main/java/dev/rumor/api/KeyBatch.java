@@ -10,17 +10,12 @@ import java.util.Map;
 ///
 /// @param isLast whether no further batch follows
 /// @param attributes of the changed values that have any
-public record KeyBatch(List<KeyEvent> events, boolean isLast, Map<KeyValue, KeyAttributes> attributes, Scope scope) {
-    /// The keys of a watcher that may get only some parts of its prefix. See `WatchReply` in client.proto.
-    ///
-    /// @param readable empty if the watcher may get the whole prefix
-    /// @param hasGrown whether the batch begins with a reset only because the watcher has new rights
-    public record Scope(List<String> readable, boolean hasGrown) {
-        public static final Scope WHOLE = new Scope(List.of(), false);
-    }
+/// @param readable the parts of its prefix that the watcher may get; empty if it may get the whole prefix
+public record KeyBatch(
+        List<KeyEvent> events, boolean isLast, Map<KeyValue, KeyAttributes> attributes, List<String> readable) {
 
     public KeyBatch(List<KeyEvent> events, boolean isLast, Map<KeyValue, KeyAttributes> attributes) {
-        this(events, isLast, attributes, Scope.WHOLE);
+        this(events, isLast, attributes, List.of());
     }
 
     public KeyBatch(List<KeyEvent> events, boolean isLast) {

@@ -73,7 +73,7 @@ final class PermittedKeys implements Batches<KeyBatch> {
                         batch.events().stream().filter(this::maySee).toList(),
                         batch.isLast(),
                         batch.attributes(),
-                        batch.scope());
+                        batch.readable());
     }
 
     private boolean maySee(KeyEvent event) {

@@ -98,8 +98,7 @@ public final class ClientSide {
 
     public static KeyBatch decode(WatchReply reply) {
         KeyMessages.Events events = KeyMessages.fromProtobuf(reply);
-        KeyBatch.Scope scope = new KeyBatch.Scope(List.copyOf(reply.getReadableList()), reply.getNewRights());
-        return new KeyBatch(events.list(), reply.getEnd(), events.attributes(), scope);
+        return new KeyBatch(events.list(), reply.getEnd(), events.attributes(), List.copyOf(reply.getReadableList()));
     }
 
     public static CatalogBatch decode(CatalogReply reply) {

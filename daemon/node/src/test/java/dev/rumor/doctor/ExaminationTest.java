@@ -75,7 +75,7 @@ class ExaminationTest {
 
     private MemberQueries start() {
         time.freezeTime();
-        NodeState state = state(List.of(present("a", "0.4.0"), present("b", "0.4.0")), List.of());
+        NodeState state = state(List.of(present("a", "0.8.0"), present("b", "0.8.0")), List.of());
         ProtocolNode node = new ProtocolNode(state.settings(), new Random(1));
         node.handle(
                 new Event.Started(
@@ -83,7 +83,7 @@ class ExaminationTest {
                         0,
                         List.of(),
                         0,
-                        List.of(present("b", "0.4.0").member()),
+                        List.of(present("b", "0.8.0").member()),
                         1),
                 0);
         // The signature of a statement is the statement itself.

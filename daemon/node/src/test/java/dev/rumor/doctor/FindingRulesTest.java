@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FindingRulesTest {
 
-    private static final Settings SETTINGS = Settings.of("a", "default", List.of(), false, "0.4.0");
+    private static final Settings SETTINGS = Settings.of("a", "default", List.of(), false, "0.8.0");
 
     @ParameterizedTest
     @CsvSource({
@@ -68,18 +68,18 @@ class FindingRulesTest {
                 .forEach((name, text) ->
                         answers.put(name, List.of(new Finding(Severity.WARNING, "late_write", name, text, ""))));
         List<MemberStatus> members =
-                answers.keySet().stream().map(name -> present(name, "0.4.0")).toList();
+                answers.keySet().stream().map(name -> present(name, "0.8.0")).toList();
 
         assertThat(findings(state(members, List.of()), answers)).containsExactly("late_write a", "late_write c");
     }
 
     @Test
-    void silentAndOldMembersAreUnknown() {
+    void silentMembersAreUnknownAndOlderOnesAreNamed() {
         List<MemberStatus> members = List.of(
-                present("a", "0.4.10"),
-                present("b", "0.4.9"),
-                present("c", "0.3.0"),
-                new MemberStatus(present("d", "0.4.10").member(), Reachability.ABSENT));
+                present("a", "0.8.10"),
+                present("b", "0.8.9"),
+                present("c", "0.7.0"),
+                new MemberStatus(present("d", "0.8.10").member(), Reachability.ABSENT));
 
         assertThat(findings(state(members, List.of()), Map.of("a", List.of())))
                 .containsExactly("absent d", "unknown b", "unknown c", "version b", "version c");
@@ -87,14 +87,14 @@ class FindingRulesTest {
 
     @Test
     void theObservationsOfSeveralMembersBecomeOneFinding() {
-        Member witness = present("a", "0.4.0").member().withDetails(Details.NONE.with("duplicate-0", "b copy:7400"));
+        Member witness = present("a", "0.8.0").member().withDetails(Details.NONE.with("duplicate-0", "b copy:7400"));
         List<BrokenLink> links =
                 List.of(new BrokenLink(origin("a"), origin("c")), new BrokenLink(origin("b"), origin("c")));
         NodeState state = state(
                         List.of(
                                 new MemberStatus(witness, Reachability.SELF),
-                                present("b", "0.4.0"),
-                                present("c", "0.4.0")),
+                                present("b", "0.8.0"),
+                                present("c", "0.8.0")),
                         List.of())
                 .with(new Connectivity(links, List.of(), List.of()));
         List<Finding> aboutA = List.of(
@@ -134,7 +134,7 @@ class FindingRulesTest {
     @Test
     void aRefusedCopyDoesNotAdviseToEvictTheOthers() {
         List<MemberStatus> members = List.of(
-                present("a", "0.4.0"), new MemberStatus(present("b", "0.4.0").member(), Reachability.ABSENT));
+                present("a", "0.8.0"), new MemberStatus(present("b", "0.8.0").member(), Reachability.ABSENT));
         Finding refusal = new Finding(Severity.CRITICAL, "duplicate", "a", "", "");
 
         assertThat(findings(state(members, List.of()), Map.of("a", List.of(refusal))))
@@ -144,7 +144,7 @@ class FindingRulesTest {
     /// The origin writes one record per second.
     private static void observe(OverdueRecords records, int second, long committed) {
         LogStatus log = new LogStatus(origin("a"), Position.START, new Position(second, 1), committed);
-        records.observe(state(List.of(present("a", "0.4.0")), List.of(log)), TimeUnit.SECONDS.toNanos(second));
+        records.observe(state(List.of(present("a", "0.8.0")), List.of(log)), TimeUnit.SECONDS.toNanos(second));
     }
 
     private static Stream<String> findings(NodeState state, Map<String, List<Finding>> answers) {

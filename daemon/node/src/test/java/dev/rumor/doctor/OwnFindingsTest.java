@@ -70,7 +70,7 @@ class OwnFindingsTest {
                     .singleElement()
                     .extracting(Finding::message)
                     .asString()
-                    .contains(seed, "cluster version at 0.2"));
+                    .contains(seed, "cluster version at 0.7"));
 
             nodes.start("n3", Map.of("seeds", TestNodes.address(first), "first", "true"));
             await().untilAsserted(() -> assertThat(first.doctor().findings())

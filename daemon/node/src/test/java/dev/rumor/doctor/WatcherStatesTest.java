@@ -35,13 +35,13 @@ class WatcherStatesTest {
     }
 
     @Test
-    void manyFindingsAreCountedAndAnOlderMemberGetsNoDetails() {
+    void manyFindingsAreCountedAndOnlyAdminsGetTheDetails() {
         for (int k = 0; k < 40; k++) {
             watchers.open("private/" + k, true, false).report("failed");
         }
         List<Finding> findings = FindingDetails.limit(watchers.findings());
 
         assertThat(findings).hasSize(9).last().asString().contains("32 more");
-        assertThat(FindingDetails.hideNewKinds(findings.getFirst())).asString().doesNotContain("private");
+        assertThat(FindingDetails.hide(findings.getFirst())).asString().doesNotContain("private");
     }
 }

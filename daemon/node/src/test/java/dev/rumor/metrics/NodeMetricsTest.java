@@ -368,7 +368,7 @@ class NodeMetricsTest {
                 List.of(log),
                 70,
                 0,
-                ClusterVersion.V0_2,
+                ClusterVersion.V0_7,
                 List.of("n2"));
         return new NodeState(
                 Settings.of("n1", "default", List.of(), false, "test"),

@@ -53,7 +53,7 @@ class DoctorTest {
     @Test
     void membersAnswerWhileTheClusterVersionIsHeldBack() throws IOException {
         Rumor n1 = nodes.start("n1");
-        nodes.start("n2", Map.of("seeds", TestNodes.address(n1), "max-cluster-version", "0.2"));
+        nodes.start("n2", Map.of("seeds", TestNodes.address(n1), "max-cluster-version", "0.7"));
 
         awaitOnlyFinding(n1, "version", "n2");
     }

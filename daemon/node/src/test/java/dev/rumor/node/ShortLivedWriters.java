@@ -8,7 +8,6 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateRecord;
@@ -58,7 +57,6 @@ final class ShortLivedWriters {
             try (Store store = TestStore.create(DataDirectory.open(path, "n1"), 1 << 28, event -> {}, loop)) {
                 long start = System.currentTimeMillis() - writers;
                 store.open(start);
-                loop.execute(() -> store.saveClusterVersion(ClusterVersion.V0_3));
                 for (int k = 0; k < writers; k++) {
                     Origin origin = new Origin("job-" + k, k);
                     long millis = start + k;

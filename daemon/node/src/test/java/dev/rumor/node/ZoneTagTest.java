@@ -31,7 +31,6 @@ class ZoneTagTest {
     @Test
     void everyEntryOfARestartedNodeHasItsNewZone(@TempDir Path directory) throws IOException {
         try (TestNodes nodes = new TestNodes()) {
-            // A node that has never had a peer keeps a cluster version without details.
             nodes.start("n2", nodes.start("n1", durable(directory, "zone=a"), observer));
             await().until(() -> zoneOf("n1").equals("a"));
         }

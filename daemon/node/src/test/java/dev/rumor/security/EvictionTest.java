@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.Member;
 import dev.rumor.client.security.Token;
 import dev.rumor.node.Rumor;
+import dev.rumor.protocol.cluster.Details;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -26,12 +27,6 @@ class EvictionTest extends GrantingNodes {
                 .allMatch(each -> each.status().connected() == others.length
                         && each.members().size() == others.length + 1));
         lost.close();
-    }
-
-    /// Members state their admins only from the cluster version 0.3 on.
-    private static void stopWithStatedAdmins(Rumor node) {
-        eventually(() -> !node.versions().cluster().equals("0.2"));
-        node.host().close().join();
     }
 
     private boolean evictWithLocalToken(Rumor node) throws IOException {
@@ -87,13 +82,17 @@ class EvictionTest extends GrantingNodes {
                 .isTrue();
     }
 
-    /// Starts n2 with this access file at the cluster version 0.2, loses a member, and stops n2.
+    /// Starts n2 with this access file, loses a member, and stops n2. Its entry states no admins, as that of an old
+    /// release.
     private Rumor loseMemberWithoutStatedAdmins(String accessFile) throws IOException {
-        Rumor n1 = start("n1", "max-cluster-version", "0.2");
+        Rumor n1 = start("n1");
         Rumor n2 = join("n2", n1, "access-file", accessFile);
         loseMember(n1, n2);
+        n2.host().setDetail(Details.ADMINS, "");
+        await().until(() -> n1.host().state().join().status().members().stream()
+                .anyMatch(each -> each.member().name().equals("n2")
+                        && !each.member().details().has(Details.ADMINS)));
         n2.host().close().join();
-        // At this version, a member does not announce its stop.
         await().until(() -> n1.health().absentFor().containsKey("n2"));
         return n1;
     }
@@ -104,8 +103,8 @@ class EvictionTest extends GrantingNodes {
         Rumor n2 = join("n2", n1, "access-file", "" + file("theirs"));
         Rumor n3 = join("n3", n1, "access-file", "" + file("theirs"));
         loseMember(n1, n2, n3);
-        stopWithStatedAdmins(n2);
-        stopWithStatedAdmins(n3);
+        n2.host().close().join();
+        n3.host().close().join();
         eventually(() -> n1.status().connected() == 0);
         return n1;
     }
@@ -137,7 +136,7 @@ class EvictionTest extends GrantingNodes {
         Token root = addToken("root", "admin");
         reload(n1);
         reload(n2);
-        stopWithStatedAdmins(n2);
+        n2.host().close().join();
         eventually(() -> n1.status().connected() == 0);
 
         assertThat(connect(n1, root).evict("lost", true)).isTrue();

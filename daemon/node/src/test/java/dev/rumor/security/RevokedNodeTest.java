@@ -16,7 +16,6 @@ import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -215,22 +214,12 @@ class RevokedNodeTest extends GrantingNodes {
     }
 
     @Test
-    void onlyTheVersionOfTheRevokedNodeDoesNotMatter() throws IOException {
-        Rumor n3 = start("n3", "max-cluster-version", "0.6");
+    void aClusterThatIsHeldBackRevokesANode() throws IOException {
+        Rumor n3 = start("n3");
         Rumor n1 = join("n1", n3);
-        Rumor n2 = join("n2", n1, "max-cluster-version", "0.6");
+        Rumor n2 = join("n2", n1, "max-cluster-version", "0.7");
         awaitLinks(n1, n2, n3);
-        assertThatThrownBy(() -> revoke(n1)).hasMessageContaining("cluster version 0.7: upgrade n2 and");
-        n2.close();
 
-        Rumor upgraded = start("n2", "seeds", "" + n1.address());
-        awaitLinks(n1, upgraded, n3);
-        eventually(() -> n1.host()
-                .state()
-                .join()
-                .status()
-                .membersBefore(ClusterVersion.V0_7)
-                .equals(List.of("n3")));
         assertThat(revoke(n1).isComplete()).isTrue();
     }
 

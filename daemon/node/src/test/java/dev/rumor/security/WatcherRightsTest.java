@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.api.KeyBatch;
 import dev.rumor.client.Address;
 import dev.rumor.client.ClientIdentity;
-import dev.rumor.client.ClientSide;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.DoctorReport;
@@ -20,11 +18,9 @@ import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.security.Token;
 import dev.rumor.node.Rumor;
-import dev.rumor.wire.mapping.ProtobufMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -124,17 +120,8 @@ class WatcherRightsTest extends SecuredNodes {
 
         node.delete("app/a").join();
         allow("get app/a get app/c");
-        assertThat(resume()).containsExactly("reset", "-app/a", "app/c");
+        assertThat(resume()).containsExactly("reset", "app/c");
         assertThat(resume()).isEmpty();
-    }
-
-    @Test
-    void anOlderClientGetsNoResetThatWouldDeleteTheFilesOfALostRight() {
-        var batch =
-                new KeyBatch(List.of(new KeyEvent.Reset()), false, Map.of(), new KeyBatch.Scope(List.of("a"), true));
-
-        assertThat(ProtobufMapper.toProtobuf(batch).getReset()).isFalse();
-        assertThat(ClientSide.decode(ProtobufMapper.toProtobuf(batch))).isEqualTo(batch);
     }
 
     @Test

@@ -178,28 +178,20 @@ class ServiceLifetimeTest {
     }
 
     @Test
-    void tagsAndFilesWaitForTheClusterVersion() throws IOException {
+    void aMemberThatJoinsLaterGetsTheTagsAndFilesOfALoneNode() throws IOException {
         Rumor node = nodes.start("tagged", Map.of("tag", "zone=a"));
         Services services = services(node, "admin");
         assertThat(services.catalog().join().self().tags()).containsEntry("zone", "a");
-        services.replaceFromFiles(List.of(), List.of()).join();
-        assertThat(node.status().records()).isZero();
-
-        Rumor held = startOnDisk(Map.of("seeds", TestNodes.address(node), "max-cluster-version", "0.2"));
-        await().until(() -> node.catalogMembers().size() == 2);
-        assertFails(services.register(WEB), ErrorCode.NEEDS_UPGRADE, "upgrade durable");
         services.replaceFromFiles(List.of(WEB), List.of()).join();
-        assertThat(node.instances("")).isEmpty();
-        held.close();
 
-        Rumor upgraded = startOnDisk(Map.of("seeds", TestNodes.address(node)));
-        awaitStatuses(upgraded, "web", CRITICAL);
-        await().until(() -> upgraded.catalogMembers().getLast().tags().containsKey("zone"));
+        Rumor joined = startOnDisk(Map.of("seeds", TestNodes.address(node)));
+        awaitStatuses(joined, "web", CRITICAL);
+        await().until(() -> joined.catalogMembers().getLast().tags().containsKey("zone"));
     }
 
     @Test
-    void aLoneNodeThatIsHeldAtAVersionWithServicesPublishesItsFiles() throws IOException {
-        Rumor node = startOnDisk(Map.of("max-cluster-version", "0.5"));
+    void aLoneNodeThatIsHeldBackPublishesItsFiles() throws IOException {
+        Rumor node = startOnDisk(Map.of("max-cluster-version", "0.7"));
 
         services(node, "admin").replaceFromFiles(List.of(WEB), List.of()).join();
 

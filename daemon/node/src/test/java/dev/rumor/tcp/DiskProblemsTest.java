@@ -20,6 +20,7 @@ import dev.rumor.host.ProtocolNode;
 import dev.rumor.node.AssembledNode;
 import dev.rumor.node.TestHost;
 import dev.rumor.node.TestTimeout;
+import dev.rumor.node.Version;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
@@ -57,9 +58,6 @@ class DiskProblemsTest {
     private final AtomicInteger timesPaused = new AtomicInteger();
     private SlowStore store;
     private UnaryOperator<Settings> adjust = UnaryOperator.identity();
-
-    /// Services need a release, because they raise the cluster version.
-    private String software = "test";
 
     @AfterEach
     void closeAll() {
@@ -210,7 +208,6 @@ class DiskProblemsTest {
 
     @Test
     void reportsAndMaintenanceDoNotWaitForAHangingDisk() throws IOException {
-        software = "0.4.0";
         TcpHost host = slowHost();
         host.post(store::stopDelaying);
         Services services = apis.get(host).openEmbedded().services();
@@ -231,7 +228,6 @@ class DiskProblemsTest {
 
     @Test
     void aRegistrationIsNotConfirmedWhileAnEarlierRemovalCanStillDeleteIt() throws IOException {
-        software = "0.4.0";
         TcpHost host = slowHost();
         host.post(store::stopDelaying);
         Services services = apis.get(host).openEmbedded().services();
@@ -247,7 +243,6 @@ class DiskProblemsTest {
 
     @Test
     void anInstanceThatRegistersAgainOnAFailingDiskBeginsLikeANewOne() throws IOException {
-        software = "0.4.0";
         TestDisk disk = new TestDisk("sick", 1);
         TcpHost host = host("sick", List.of(), disk::openStore);
         Services services = apis.get(host).openEmbedded().services();
@@ -318,7 +313,7 @@ class DiskProblemsTest {
                 bound -> {
                     List<String> addresses = List.of("127.0.0.1:" + bound.getPort());
                     return new ProtocolNode(
-                            adjust.apply(Settings.of(name, "test", addresses, !seeds.isEmpty(), software)),
+                            adjust.apply(Settings.of(name, "test", addresses, !seeds.isEmpty(), Version.TEXT)),
                             new SplittableRandom(name.hashCode()));
                 });
         AssembledNode node = TestHost.start(1 << 20, options);

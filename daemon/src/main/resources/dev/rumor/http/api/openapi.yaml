@@ -2875,7 +2875,7 @@ components:
           type: integer
           format: int64
         observers:
-          description: Ordered by name. Empty below the cluster version 0.4.
+          description: Ordered by name. 
           type: array
           items:
             type: object
@@ -3252,7 +3252,7 @@ components:
             required: [name, state, reason, truncated, clients]
             properties:
               name: { type: string }
-              state: { enum: [complete, incomplete, silent, absent, too_old] }
+              state: { enum: [complete, incomplete, silent, absent] }
               reason: { type: string, description: Why clients can be missing. }
               truncated: { type: boolean, description: Whether the member has more clients than fit into its answer. }
               clients: { type: array, items: { $ref: "#/components/schemas/UsageClient" } }
@@ -3428,7 +3428,7 @@ components:
           enum: ["", full, hanging, read-only, failing]
         too_small: { type: boolean }
         behind_ms:
-          description: For how long the member has been unable to store or apply some record. Release 0.3 does not state it.
+          description: For how long the member has been unable to store or apply some record. 
           $ref: "#/components/schemas/Count"
       additionalProperties: true
     KeyUsage:
@@ -3452,7 +3452,7 @@ components:
           type: string
       additionalProperties: true
     ClusterVersion:
-      description: The release whose features the cluster can use, for example `0.3`. It never falls.
+      description: The release whose features the cluster can use, for example `0.8`. It never falls.
       type: string
     Cluster:
       description: The state of the cluster, as seen by this node.

@@ -221,14 +221,6 @@ class ExternalServicesIT {
     }
 
     @Test
-    void itNeedsTheClusterVersion() throws IOException {
-        AgentClient agent = start("n2", seeds(start("n1", "max-cluster-version=0.3")));
-
-        assertThat(agent.tryPut(REGISTER, onDb(LEDGER)).body()).contains("cluster version 0.4", "n1");
-        assertThat(agent.get(HEALTH).json()).isEmpty();
-    }
-
-    @Test
     void aRepeatedRegistrationHasTheSamePortableIndexAtAMemberThatMissedTheFirst() throws IOException {
         AgentClient first = start("n1", "consul-indexes=portable");
         for (int k = 0; k < 2; k++) {

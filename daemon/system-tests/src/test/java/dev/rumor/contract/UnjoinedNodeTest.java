@@ -139,7 +139,7 @@ class UnjoinedNodeTest {
             assertThat(get(node, "/v1/status").body()).contains("\"awaited_seeds\":[\"" + dead + "\"]");
             assertThat(get(node, "/v1/doctor").body()).contains("no answer from " + dead, "--first");
             assertThat(get(node, "/v1/keys/unknown").body()).contains("no answer from " + dead);
-            assertThat(node.rumor().versions().cluster()).isEqualTo("0.2");
+            assertThat(node.rumor().versions().cluster()).isEqualTo("0.7");
         }
     }
 

@@ -59,7 +59,6 @@ class DnsClientsIT {
         writer = node("web.example.org", Map.of());
         reader = node("reader", Map.of("seeds", writer.rumor().address().toString(), "http", "127.0.0.1:0"));
         port = reader.dnsAddress().orElseThrow().port();
-        // The first service raises the cluster version, which is refused while the entry of a peer is on its way.
         await().until(() -> writer.rumor().members().size() == 2);
     }
 

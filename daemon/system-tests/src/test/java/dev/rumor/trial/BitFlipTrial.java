@@ -137,10 +137,7 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
         return errors;
     }
 
-    /// Below the cluster version 0.4, a stopped node would have a second copy of the keys in the old files.
     private void writeKeys() {
-        Rumor node = nodes.get(DAMAGED_NODE);
-        await("the cluster version 0.7").until(() -> node.versions().cluster().equals("0.7"));
         try (RumorClient client = RumorClient.connect(nodes.get("n1").address(), TestTimeout.LIMIT)) {
             for (int k = 0; k < keys; k++) {
                 expectedKeys.writeKey(client, Duration.ZERO);

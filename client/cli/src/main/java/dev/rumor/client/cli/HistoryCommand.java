@@ -244,13 +244,9 @@ final class HistoryCommand implements Callable<Integer> {
     }
 
     private static String describe(String place) {
-        return switch (place) {
-            case Purged.RECORD_LOG ->
-                "in the record log (log-*.seg in the data directory of each member) until it is trimmed;"
-                        + " to delete the retained broadcasts before them, repeat the command with --delete-broadcasts";
-            case Purged.OLDER_RELEASE ->
-                "in the record log and the saved keys of members with release 0.3, until these are upgraded";
-            default -> "in the " + place + " until it has ended";
-        };
+        return place.equals(Purged.RECORD_LOG)
+                ? "in the record log (log-*.seg in the data directory of each member) until it is trimmed;"
+                        + " to delete the retained broadcasts before them, repeat the command with --delete-broadcasts"
+                : "in the " + place + " until it has ended";
     }
 }

@@ -187,11 +187,6 @@ final class RevertCommand implements Callable<Integer> {
             if (e.code() == ErrorCode.NOT_KNOWN && !revert.isPrefix() && hasNoWrites(client.readHistory(newest))) {
                 return null;
             }
-            if (e.code() == ErrorCode.NOT_KNOWN
-                    && skipUnknown
-                    && String.valueOf(e.getMessage()).contains("reach back")) {
-                stdio.printError("this node ignores --skip-unknown, which needs release 0.5");
-            }
             throw e;
         }
     }

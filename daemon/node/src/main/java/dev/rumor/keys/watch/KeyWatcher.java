@@ -56,11 +56,10 @@ public final class KeyWatcher implements AutoCloseable {
     private boolean usesSuffixes;
     private boolean isJob;
 
-    /// See [KeyBatch.Scope].
+    /// See [KeyBatch#readable].
     private List<String> readable = List.of();
 
     private Map<Origin, Long> marks = Map.of();
-    private boolean hasGrown;
 
     /// The last cursor that the client has received.
     private WatchCursor sent;
@@ -170,16 +169,8 @@ public final class KeyWatcher implements AutoCloseable {
         ShownKeys map = isStable ? shown.withoutStaged() : shown;
         Map<Origin, Long> known = position == null ? requested : position.parts();
         boolean canResume = known != null && !needsReset && map.canResume(known);
-        hasGrown = false;
         if (canResume && ReadableMarks.cover(known, readable.isEmpty() ? prefixes : readable)) {
             snapshot = scan(prefix -> map.changesSince(known, prefix)).iterator();
-        } else if (canResume && !readable.isEmpty()) {
-            // An older client ignores this reset, so it needs the deletions.
-            Stream<AttributedValue> deleted = scan(prefix -> map.changesSince(known, prefix))
-                    .filter(each -> each.value().isDeleted());
-            snapshot = Stream.concat(deleted, scan(map::stream)).iterator();
-            needsReset = true;
-            hasGrown = true;
         } else {
             snapshot = scan(map::stream).iterator();
             needsReset = known != null;
@@ -296,7 +287,6 @@ public final class KeyWatcher implements AutoCloseable {
             return;
         }
         List<KeyEvent> events = new ArrayList<>();
-        KeyBatch.Scope scope = new KeyBatch.Scope(readable, needsReset && hasGrown);
         if (needsReset) {
             needsReset = false;
             suffixBudget = 0; // a client can discard its cursor with its values
@@ -327,7 +317,7 @@ public final class KeyWatcher implements AutoCloseable {
             events.add(new KeyEvent.Live(nextCursor()));
         }
         boolean isLast = isComplete && !follows;
-        send(new KeyBatch(events, isLast, attributes, scope));
+        send(new KeyBatch(events, isLast, attributes, readable));
         if (isLast) {
             end();
         }

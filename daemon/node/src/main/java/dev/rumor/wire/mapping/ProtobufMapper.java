@@ -142,9 +142,8 @@ public final class ProtobufMapper {
     }
 
     public static WatchReply toProtobuf(KeyBatch batch) {
-        WatchReply.Builder reply = WatchReply.newBuilder()
-                .setEnd(batch.isLast())
-                .addAllReadable(batch.scope().readable());
+        WatchReply.Builder reply =
+                WatchReply.newBuilder().setEnd(batch.isLast()).addAllReadable(batch.readable());
         for (KeyEvent event : batch.events()) {
             if (event instanceof KeyEvent.Changed changed) {
                 reply.addEventsBuilder()
@@ -155,8 +154,7 @@ public final class ProtobufMapper {
             } else if (event instanceof KeyEvent.Conflict conflict) {
                 reply.addEventsBuilder().setValue(toProtobuf(conflict.winner())).setLost(toProtobuf(conflict.lost()));
             } else if (event instanceof KeyEvent.Reset) {
-                reply.setReset(!batch.scope().hasGrown())
-                        .setNewRights(batch.scope().hasGrown());
+                reply.setReset(true);
             } else if (event instanceof KeyEvent.Live live) {
                 reply.setCursor(live.cursor());
             }

@@ -140,12 +140,6 @@ class SchemasTest {
     }
 
     @Test
-    void aRuleNeedsMembersThatObeyIt() throws IOException {
-        Rumor node = nodes.start("n1", Map.of("max-cluster-version", "0.3"));
-        assertFails(ErrorCode.NEEDS_UPGRADE, "n1", add(node, NUMBERS));
-    }
-
-    @Test
     void aRolloutOfAnInvalidValueDoesNotStart() throws IOException {
         Rumor node = nodes.start("n1");
         add(node, NUMBERS).join();

@@ -266,7 +266,7 @@ class ReplyTest {
                 KeyUsage.Received.STAGED,
                 Optional.of(command));
         return new KeyUsage(
-                "k", false, List.of(new KeyUsage.Host("db", KeyUsage.HostState.TOO_OLD, List.of(client), true)));
+                "k", false, List.of(new KeyUsage.Host("db", KeyUsage.HostState.SILENT, List.of(client), true)));
     }
 
     @Test

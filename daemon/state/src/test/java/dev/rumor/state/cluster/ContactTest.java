@@ -66,7 +66,7 @@ class ContactTest {
         StoredKeys.create(store, ClusterNotes.NONE.encode(), 0);
         store.commit();
         Event.Started started = new Event.Started(
-                Optional.of(TestReplicaHost.SELF), 0, List.of(), 0, List.of(), 1, ClusterVersion.V0_2);
+                Optional.of(TestReplicaHost.SELF), 0, List.of(), 0, List.of(), 1, ClusterVersion.V0_7);
         ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), _ -> 1, started, true);
         store.rollback();
         assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster()).origins())
