@@ -57,7 +57,7 @@ public record Status(
 
     /// @param absentNanos how long this process has known that the member is absent, or 0
     /// @param silentNanos how long an absent member has been unreachable, or 0
-    /// @param isReached whether a path is known to lead to the member. Always false below the cluster version 0.4
+    /// @param isReached whether a path is known to lead to the member
     public record MemberStatus(
             Member member,
             Reachability reachability,

@@ -5,8 +5,7 @@ import dev.rumor.protocol.log.Origin;
 
 /// The member is absent. A node saves this entry for its next start.
 ///
-/// Below the cluster version 0.4, it is part of the member list instead, and means that some node cannot reach the
-/// member. A member that is reachable publishes a newer [Member] entry, which ends the absence.
+/// It is no part of the member list, so a node ignores one that a peer sends.
 ///
 /// @param version the newest version of the member that was known when it became unreachable
 public record Absence(Origin origin, long version) implements Entry {

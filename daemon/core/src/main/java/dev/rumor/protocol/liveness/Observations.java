@@ -6,8 +6,7 @@ import java.util.List;
 
 /// The evidence about one member, for an operator.
 ///
-/// @param observers the reachable nodes that hear the member, have lost it or cannot connect to it, sorted. Empty
-///     below the cluster version 0.4
+/// @param observers the reachable nodes that hear the member, have lost it or cannot connect to it, sorted
 public record Observations(List<Observer> observers, Verdict verdict) {
 
     /// @param heardMillis when the observer has last heard the member, in milliseconds since 1970; 0 if never. While

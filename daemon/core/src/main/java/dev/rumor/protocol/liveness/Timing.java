@@ -11,7 +11,7 @@ public record Timing(long timeout) {
     public static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
     public static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
 
-    /// `--forget-after` begins after this time without contact, as it does in a cluster of release 0.3.
+    /// `--forget-after` begins after this time without contact.
     public static final long SILENCE_BEFORE_REMOVAL = Duration.ofSeconds(15).toNanos();
 
     static final long NEVER = Long.MAX_VALUE;

@@ -236,7 +236,7 @@ public final class Verdicts {
         return known.memberVersion == roster.versionOf(member) ? timing.hold(recentAbsences(member)) : 0;
     }
 
-    /// Makes exactly these members absent, because a former process or an older release has found them so.
+    /// Makes exactly these members absent, because a former process or an oracle has found them so.
     public void assume(Collection<Origin> absent) {
         for (Origin member : missing()) {
             if (!absent.contains(member)) {

@@ -68,11 +68,6 @@ public final class Membership implements Roster, Timed {
 
     private final Verdicts verdicts;
 
-    /// See `AnnouncedAbsences`.
-    private final Map<Origin, Absence> absences = new LinkedHashMap<>();
-
-    private boolean acceptsAbsences = true;
-
     /// The origin from which each branch was moved.
     private final Map<Origin, Origin> branchSources = new LinkedHashMap<>();
 
@@ -124,7 +119,7 @@ public final class Membership implements Roster, Timed {
 
     public void load(List<Entry> entries) {
         members.ensureCapacity(entries.size());
-        entries.stream().filter(entry -> !(entry instanceof Absence)).forEach(this::put);
+        entries.forEach(this::put);
         if (hasRemovals()) {
             entries.stream()
                     .filter(entry -> entry instanceof Member && removals.containsKey(entry.origin()))
@@ -198,9 +193,7 @@ public final class Membership implements Roster, Timed {
             hashDifferences.remove(hashDifferences.keySet().iterator().next());
         }
         version++;
-        if (!(merged instanceof Absence)) {
-            context.add(new Effect.SaveEntry(merged));
-        }
+        context.add(new Effect.SaveEntry(merged));
         if (isForwarded && settings.hasConnections()) {
             unsent.add(merged);
             // Records of a branch can only be sent after the branch itself.
@@ -236,7 +229,7 @@ public final class Membership implements Roster, Timed {
     private Entry put(Entry entry) {
         return switch (entry) {
             case Member member -> putMember(member);
-            case Absence absence -> putAbsence(absence);
+            case Absence _ -> null; // no node adopts the verdict of another one
             case Removal removal -> putRemoval(removal);
             case Branch branch -> putBranch(branch);
         };
@@ -266,10 +259,6 @@ public final class Membership implements Roster, Timed {
         hash += member.contentHash();
         countActive(known, member);
         countZones(known, member);
-        Absence absence = absences.get(member.origin());
-        if (absence != null && absence.version() < member.version()) {
-            removeAbsence(absence);
-        }
         return member;
     }
 
@@ -306,20 +295,6 @@ public final class Membership implements Roster, Timed {
         withZone -= before == null || before.zone().isEmpty() ? 0 : 1;
     }
 
-    private void removeAbsence(Absence absence) {
-        absences.remove(absence.origin());
-        hash -= absence.contentHash();
-    }
-
-    /// From the cluster version 0.4 on, no node adopts the verdict of another one.
-    public void dropAnnouncedAbsences() {
-        acceptsAbsences = false;
-        if (!behind.isEmpty()) {
-            reorder();
-        }
-        List.copyOf(absences.values()).forEach(this::removeAbsence);
-    }
-
     private boolean hasRoom(int size, int limit) {
         if (size < limit) {
             return true;
@@ -332,16 +307,8 @@ public final class Membership implements Roster, Timed {
         return false;
     }
 
-    private Entry putAbsence(Absence absence) {
-        Member member = get(absence.origin());
-        if (!acceptsAbsences || member == null || member.version() > absence.version()) {
-            return null;
-        }
-        return replace(absences, absence);
-    }
-
     private Entry putRemoval(Removal removal) {
-        Entry changed = replace(removals, removal);
+        Entry changed = mergeRemoval(removal);
         int index = find(removal.origin());
         if (index >= 0) {
             Member member = members.remove(index);
@@ -350,16 +317,24 @@ public final class Membership implements Roster, Timed {
             countActive(member, null);
             countZones(member, null);
         }
-        Absence absence = absences.get(removal.origin());
-        if (absence != null) {
-            removeAbsence(absence);
-        }
         if (removals.size() > settings.retention().removals()) {
             Removal oldest = Collections.min(removals.values(), Membership::compareAge);
             deleteRemoval(oldest.origin());
             changed = oldest == removal ? null : changed;
         }
         return changed;
+    }
+
+    /// Returns the merged removal, or null if nothing has changed.
+    private Entry mergeRemoval(Removal removal) {
+        Removal known = removals.get(removal.origin());
+        Removal merged = known == null ? removal : (Removal) known.merge(removal);
+        if (merged == known) {
+            return null;
+        }
+        removals.put(merged.origin(), merged);
+        hash += merged.contentHash() - (known == null ? 0 : known.contentHash());
+        return merged;
     }
 
     public void deleteRemoval(Origin origin) {
@@ -381,18 +356,6 @@ public final class Membership implements Roster, Timed {
         branchSources.putIfAbsent(branch.target(), branch.origin());
         hash += branch.contentHash();
         return branch;
-    }
-
-    private <E extends Entry> Entry replace(Map<Origin, E> entries, E entry) {
-        E known = entries.get(entry.origin());
-        @SuppressWarnings("unchecked") // merging two versions of an entry returns another version
-        E merged = known == null ? entry : (E) known.merge(entry);
-        if (merged == known) {
-            return null;
-        }
-        entries.put(merged.origin(), merged);
-        hash += merged.contentHash() - (known == null ? 0 : known.contentHash());
-        return merged;
     }
 
     // --- queries
@@ -548,26 +511,13 @@ public final class Membership implements Roster, Timed {
         return verdicts.isAbsent(member.origin());
     }
 
-    /// The other members that some node has announced as absent.
-    public List<Origin> announcedAbsent() {
-        return absences.keySet().stream()
-                .filter(origin -> !origin.name().equals(settings.name()))
-                .toList();
-    }
-
-    public boolean isAnnouncedAbsent(Member member) {
-        Absence absence = absences.get(member.origin());
-        return absence != null && absence.version() >= member.version();
-    }
-
     public boolean hasZones() {
         return withZone > 0;
     }
 
-    /// Whether routes avoid this member. All members of a tree need the same order, so this is false below the cluster
-    /// version 0.4.
+    /// Whether routes avoid this member.
     public boolean isBehind(Origin member) {
-        return !acceptsAbsences && !behind.isEmpty() && behind.contains(member);
+        return !behind.isEmpty() && behind.contains(member);
     }
 
     public boolean hasDiskFault() {
@@ -586,12 +536,6 @@ public final class Membership implements Roster, Timed {
     /// Whether the member is present, but may be unable to confirm records.
     public boolean isFaulty(Member member) {
         return (tooSmall.contains(member.origin()) || withDiskFault.contains(member.origin())) && !isAbsent(member);
-    }
-
-    /// The highest version of this member that was announced as absent, or 0.
-    public long absentVersion(Origin origin) {
-        Absence absence = absences.get(origin);
-        return absence == null ? 0 : absence.version();
     }
 
     /// Whether this node has never known another member.
@@ -666,7 +610,6 @@ public final class Membership implements Roster, Timed {
     /// All entries, to send them to another member.
     public List<Entry> entries() {
         List<Entry> entries = new ArrayList<>(members);
-        entries.addAll(absences.values());
         entries.addAll(removals.values());
         entries.addAll(branches.values());
         return entries;

@@ -236,7 +236,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
             case Event.Connected connected -> links.connected(connected.link(), connected.isDialler());
             case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
-            case Event.Disconnected disconnected -> disconnected(disconnected.link());
+            case Event.Disconnected disconnected -> links.disconnected(disconnected.link());
             case Event.SeedsReached(List<String> names) -> {
                 versions.clusterFound();
                 directory.seedsReached(names);
@@ -315,7 +315,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         directory.start(started);
         disk.start(membership.get(directory.origin()));
         identity.start(started.origin());
-        liveness.connectEarly(versions.current(), directory.origin());
+        liveness.connectEarly(directory.origin());
     }
 
     private void opened() {
@@ -333,14 +333,6 @@ public final class Node implements Links.Listener, Routing.Listener {
         if (link != null) {
             links.receiving(link);
             zones.receiving(link);
-        }
-    }
-
-    private void disconnected(long id) {
-        Link link = links.get(id);
-        links.disconnected(id);
-        if (link != null) {
-            liveness.disconnected(link);
         }
     }
 
@@ -390,11 +382,6 @@ public final class Node implements Links.Listener, Routing.Listener {
     @Override
     public void rerouted() {
         receipts.rerouted();
-    }
-
-    @Override
-    public void visitFailed(Member member) {
-        liveness.visitFailed(member);
     }
 
     /// @param original the message before the verifier has removed statements from it
@@ -579,7 +566,7 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     private void finishMembers() {
         presence.publishDetails();
-        liveness.finish(versions.current(), directory.isOpen() ? directory.origin() : null);
+        liveness.finish(directory.isOpen() ? directory.origin() : null);
         if (membersVersion != membership.version()) {
             membersVersion = membership.version();
             presence.membersChanged();

@@ -7,23 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A way to find the absent members: [HeartbeatDetection], or [AnnouncedAbsences] below the cluster version 0.4. A
-/// simulation can use [OracleDetection]. All of them write the verdicts of the member list.
+/// A way to find the absent members, which writes the verdicts of the member list. A daemon uses [HeartbeatDetection],
+/// a simulation can use [OracleDetection], and a host without connections has [NoDetection].
 @NullMarked
 interface AbsenceDetection {
 
-    /// The cluster version allows this way from now on.
-    default void takeOver() {}
+    /// See [HeartbeatDetection#connectEarly].
+    default void connectEarly(Origin self) {}
 
-    void linked(Link link);
+    default void linked(Link link) {}
 
-    void unlinked(Link link);
-
-    /// The host has closed an accepted link. This call follows [#unlinked].
-    default void disconnected(Link link) {}
-
-    /// This node could not connect to the member.
-    default void visitFailed(Member member) {}
+    default void unlinked(Link link) {}
 
     /// Does the work that an event has caused.
     ///

@@ -41,7 +41,7 @@ final class HeartbeatDetection implements AbsenceDetection {
     private final Set<Origin> saved = new LinkedHashSet<>();
     private HealthNotice health = HealthNotice.NONE;
 
-    /// Null while the directory has no origin, or the cluster version is too low.
+    /// Null while the directory has no origin.
     private @Nullable FailureDetector detector;
 
     private List<Member> unreachable = List.of();
@@ -72,14 +72,9 @@ final class HeartbeatDetection implements AbsenceDetection {
     }
 
     /// The detector runs only after some peer has answered for the directory. Its own links serve for this question.
-    void connectEarly(Origin self) {
-        network.stayConnected(FailureDetector.firstNeighbours(self, membership, verdicts));
-    }
-
     @Override
-    public void takeOver() {
-        membership.dropAnnouncedAbsences();
-        verdicts.missing().forEach(this::save);
+    public void connectEarly(Origin self) {
+        network.stayConnected(FailureDetector.firstNeighbours(self, membership, verdicts));
     }
 
     @Override

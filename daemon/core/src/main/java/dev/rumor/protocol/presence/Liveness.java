@@ -16,27 +16,22 @@ import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.routing.Paths;
 import dev.rumor.protocol.routing.Routing;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Knows which members this node can reach. Chooses the [AbsenceDetection] that the cluster version allows.
+/// Knows which members this node can reach.
 @NullMarked
 public final class Liveness implements Timed {
 
-    private final Settings settings;
     private final Membership membership;
     private final Links links;
     private final Paths paths;
     private final HeartbeatDetection heartbeats;
 
-    /// The same as [#heartbeats], unless an oracle replaces them. Their detector then never starts.
-    private final AbsenceDetection preferred;
-
-    /// Changes at most once, to [#preferred].
-    private AbsenceDetection current;
+    /// Unless this is [#heartbeats], their detector never starts.
+    private final AbsenceDetection detection;
 
     private boolean hasStarted;
 
@@ -50,17 +45,15 @@ public final class Liveness implements Timed {
             Routing routes,
             Paths paths,
             @Nullable FailureOracle oracle) {
-        this.settings = settings;
         this.membership = membership;
         this.links = links;
         this.paths = paths;
         this.heartbeats = new HeartbeatDetection(context, settings, random, membership, links, routes, paths);
-        this.preferred = oracle == null ? heartbeats : new OracleDetection(oracle, membership, routes, paths);
-        this.current = new AnnouncedAbsences(context, membership, links, routes);
-    }
-
-    private static boolean allowsHeartbeats(ClusterVersion version) {
-        return !version.isBefore(ClusterVersion.V0_4);
+        if (!settings.hasConnections()) {
+            this.detection = new NoDetection();
+        } else {
+            this.detection = oracle == null ? heartbeats : new OracleDetection(oracle, membership, routes, paths);
+        }
     }
 
     /// Call this after the member list was loaded.
@@ -70,47 +63,30 @@ public final class Liveness implements Timed {
     }
 
     /// See [HeartbeatDetection#connectEarly].
-    public void connectEarly(ClusterVersion version, Origin self) {
-        if (allowsHeartbeats(version)) {
-            heartbeats.connectEarly(self);
-        }
+    public void connectEarly(Origin self) {
+        detection.connectEarly(self);
     }
 
-    /// Follows the cluster version and the origin, and does the work that an event has caused.
+    /// Follows the origin, and does the work that an event has caused.
     ///
     /// @param self null while the directory has no origin
-    public void finish(ClusterVersion version, @Nullable Origin self) {
-        if (!settings.hasConnections()) {
-            return;
-        }
-        if (current != preferred && allowsHeartbeats(version)) {
-            current = preferred;
-            preferred.takeOver();
-        }
-        current.finish(self);
+    public void finish(@Nullable Origin self) {
+        detection.finish(self);
     }
 
     @Override
     public long alarm() {
-        return current.alarm();
+        return detection.alarm();
     }
 
     // --- links
 
     public void linked(Link link) {
-        current.linked(link);
+        detection.linked(link);
     }
 
     public void unlinked(Link link) {
-        current.unlinked(link);
-    }
-
-    public void disconnected(Link link) {
-        current.disconnected(link);
-    }
-
-    public void visitFailed(Member member) {
-        current.visitFailed(member);
+        detection.unlinked(link);
     }
 
     // --- events for the failure detector, which need not run yet
@@ -165,13 +141,13 @@ public final class Liveness implements Timed {
     }
 
     public boolean isKnown() {
-        return hasStarted && current.isInformed();
+        return hasStarted && detection.isInformed();
     }
 
     /// The members with which this node cannot exchange messages, neither directly nor through others. They need
     /// not be absent yet.
     public List<Member> unreachable() {
-        return current.unreachable();
+        return detection.unreachable();
     }
 
     /// The unreachable members, except those with a link that carries data. A new link makes its member reachable

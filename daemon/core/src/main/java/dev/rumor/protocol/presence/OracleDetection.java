@@ -2,7 +2,6 @@ package dev.rumor.protocol.presence;
 
 import dev.rumor.protocol.Context;
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.liveness.Reachability;
 import dev.rumor.protocol.liveness.Verdicts;
 import dev.rumor.protocol.log.Origin;
@@ -42,17 +41,6 @@ final class OracleDetection implements AbsenceDetection, Reachability {
         this.routes = routes;
         this.paths = paths;
     }
-
-    @Override
-    public void takeOver() {
-        membership.dropAnnouncedAbsences();
-    }
-
-    @Override
-    public void linked(Link link) {}
-
-    @Override
-    public void unlinked(Link link) {}
 
     @Override
     @SuppressWarnings("ReferenceEquality") // a comparison of the elements after each event would be too slow

@@ -122,7 +122,7 @@ public final class Presence implements Timed {
 
     private void publish(boolean isActive) {
         Member known = membership.get(directory.origin());
-        long newest = Math.max(known == null ? 0 : known.version(), membership.absentVersion(directory.origin()));
+        long newest = known == null ? 0 : known.version();
         long version = context.wallMillis();
         if (version <= newest) {
             version = newest + 1 + random.nextInt(MAX_VERSION_STEP);
@@ -190,8 +190,8 @@ public final class Presence implements Timed {
         }
         Member own = membership.get(directory.origin());
         // The identity check avoids the first call of the generated equals method, which delays the start.
-        if (own != null && (membership.isAnnouncedAbsent(own) || own != published && !own.equals(published))) {
-            isContested |= !own.equals(published) && ++overwrites > 1;
+        if (own != null && own != published && !own.equals(published)) {
+            isContested |= ++overwrites > 1;
             publish(own.isActive());
         }
         removeReplaced();

@@ -7,7 +7,7 @@
 /// | `HeartbeatDetection`, `DetectorNetwork` | run the failure detector of the package `liveness` |
 /// | `OracleDetection`, `FailureOracle` | only in a simulation: replace the failure detector |
 /// | `Claims` | carries the claims of two processes with the same name |
-/// | `AnnouncedAbsences` | only below the cluster version 0.4: replaces the failure detector |
+/// | `NoDetection` | only without connections: considers all members present |
 /// | `LegacyEntryFormat` | only at the cluster version 0.2: an entry without details |
 ///
 /// This package is internal and can change in any release.

@@ -2,7 +2,6 @@ package dev.rumor.protocol.routing;
 
 import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Effect;
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.links.Links;
 import dev.rumor.protocol.members.Membership;
@@ -13,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /// The connections that a member of a tree opens: those that it keeps, and short visits. It closes each link that it
@@ -101,17 +99,11 @@ final class Dials {
         update();
     }
 
-    /// @param onFailure gets each member whose visit has ended without a link
-    void expire(Consumer<Member> onFailure) {
+    void expire() {
         for (Map.Entry<String, Long> visit : List.copyOf(visits.entrySet())) {
             if (context.now() >= visit.getValue()) {
-                String name = visit.getKey();
-                visits.remove(name);
+                visits.remove(visit.getKey());
                 update();
-                Member member = membership.get(name);
-                if (member != null && links.to(name) == null) {
-                    onFailure.accept(member);
-                }
             }
         }
         for (Link link : List.copyOf(links.all())) {

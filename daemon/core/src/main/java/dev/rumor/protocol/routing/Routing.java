@@ -21,9 +21,6 @@ public interface Routing extends Timed {
 
         /// Receipts take another way now.
         void rerouted();
-
-        /// This node could not connect to the member for a visit.
-        void visitFailed(Member member);
     }
 
     /// Whether this node sends the records of this origin on this link as soon as it has them.

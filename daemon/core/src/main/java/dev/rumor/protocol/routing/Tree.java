@@ -354,7 +354,7 @@ final class Tree implements Routing {
         }
         long lateNanos = context.now() - nextCheck;
         nextCheck = context.now() + CHECK_NANOS;
-        dials.expire(listener::visitFailed);
+        dials.expire();
         searchOwnSide();
         uplinks.expire(lateNanos > CHECK_NANOS ? lateNanos : 0);
         update();

@@ -120,9 +120,7 @@ public final class EntryVerifier {
         Problem problem = switch (entry) {
             case Member member -> check(link, member);
             case Removal removal -> check(link, removal);
-            // A higher version could use up all versions of the member.
-            case Absence absence ->
-                absence.version() > membership.versionOf(absence.origin()) ? Problem.TOO_EARLY : null;
+            case Absence _ -> null; // the member list ignores it
             case Branch branch -> check(link, branch);
         };
         if (problem == null) {
