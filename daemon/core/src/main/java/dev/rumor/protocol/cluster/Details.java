@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// What a member states about itself, as names with values. Nodes sign, store and forward the names that they do
-/// not know too. Release 0.2 would drop them, so a member publishes them only from the cluster version 0.3 on.
+/// not know too.
 ///
 /// @param pairs each as `name=value`, sorted
 @NullMarked

@@ -27,7 +27,8 @@ public record Member(
     /// Versions start at the wall clock in milliseconds, and no peer can raise them above this limit.
     public static final long MAX_VERSION = 1L << 50;
 
-    /// At the end of `software`, this replaces [Details#STOPPED] while the cluster version allows no details.
+    /// Entries that were published at the cluster version 0.2 have no details, and end their `software` with this text
+    /// instead of [Details#STOPPED]. They are signed, so they stay until their member returns.
     public static final String STOPPED_SUFFIX = " (stopped)";
 
     public Member {
@@ -90,6 +91,11 @@ public record Member(
     /// Empty if the member has none. All such members form one zone.
     public String zone() {
         return details.get(Details.ZONE);
+    }
+
+    /// Whether the member has announced its stop.
+    public boolean hasStopped() {
+        return details.has(Details.STOPPED) || software.endsWith(STOPPED_SUFFIX);
     }
 
     /// The software without [#STOPPED_SUFFIX].

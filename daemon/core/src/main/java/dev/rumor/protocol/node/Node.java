@@ -133,7 +133,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         Relay relay = new Relay(context, settings, directory, membership, paths);
         this.zones = new ZoneTransfers(context, paths, routes);
         this.liveness = new Liveness(context, settings, random, membership, links, routes, paths, oracle);
-        this.presence = new Presence(context, settings, random, directory, routes, membership, versions, liveness);
+        this.presence = new Presence(context, settings, random, directory, routes, membership, liveness);
         this.claims = new Claims(context, settings.name(), identity, links, membership, presence);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
@@ -636,7 +636,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         return publisher.isIdle() && sender.isIdle();
     }
 
-    /// The details of this node, even if the cluster version does not allow them in its entry.
+    /// The details of this node, even if it has not published them yet.
     public Details details() {
         return presence.details();
     }

@@ -14,10 +14,8 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.liveness.Timing;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
-import dev.rumor.protocol.members.VersionAgreement;
 import dev.rumor.protocol.origins.Directory;
 import dev.rumor.protocol.routing.Routing;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,9 +48,7 @@ public final class Presence implements Timed {
     private final Directory directory;
     private final Routing routes;
     private final Membership membership;
-    private final VersionAgreement versions;
     private final Liveness liveness;
-    private final LegacyEntryFormat legacyFormat;
 
     private long nextCheck = Context.NEVER;
     private long joinedMillis;
@@ -79,11 +75,8 @@ public final class Presence implements Timed {
             Directory directory,
             Routing routes,
             Membership membership,
-            VersionAgreement versions,
             Liveness liveness) {
         this.liveness = liveness;
-        this.versions = versions;
-        this.legacyFormat = new LegacyEntryFormat(membership, versions);
         this.context = context;
         this.settings = settings;
         this.random = random;
@@ -112,9 +105,9 @@ public final class Presence implements Timed {
                 joinedMillis,
                 settings.isEphemeral(),
                 settings.addresses(),
-                software(),
+                settings.software(),
                 Proof.NONE,
-                allowedDetails());
+                details);
         return context.hasSecurity()
                 ? entry.withProof(context.signatures().sign(entry.statement(settings.cluster())))
                 : entry;
@@ -145,28 +138,9 @@ public final class Presence implements Timed {
         return details;
     }
 
-    private EntryFormat format() {
-        return versions.current().isBefore(ClusterVersion.V0_3) ? legacyFormat : EntryFormat.CURRENT;
-    }
-
-    private Details allowedDetails() {
-        return format().details(details);
-    }
-
-    private String software() {
-        return format().software(settings.software(), details);
-    }
-
-    private boolean hasAnnouncedStop(Member member) {
-        return member.details().has(Details.STOPPED) || legacyFormat.statesStop(member);
-    }
-
-    /// Publishes details that have changed, or that the cluster version allows now. Called after each event.
+    /// Publishes details that have changed. Called after each event.
     public void publishDetails() {
-        if (directory.isOpen()
-                && !isLeaving
-                && (published.details() != allowedDetails()
-                        || !published.software().equals(software()))) {
+        if (directory.isOpen() && !isLeaving && published.details() != details) {
             publish(published.isActive());
         }
     }
@@ -204,8 +178,8 @@ public final class Presence implements Timed {
         return was;
     }
 
-    /// Earlier releases do not carry [Claims]. With security, two copies of a directory would then replace each other
-    /// forever, so the one that notices this first stops.
+    /// With security, two copies of a directory replace each other until their [Claims] arrive. If the claims are lost,
+    /// the copy that notices the replacements first stops.
     private void removed(Removal removal) {
         isContested |= removal.reason() == Removal.Reason.REPLACED;
         boolean isReplaced = removal.reason() == Removal.Reason.REPLACED
@@ -276,7 +250,7 @@ public final class Presence implements Timed {
     }
 
     private boolean mayRemove(Member member) {
-        return member.isEphemeral() || hasAnnouncedStop(member) || reachesMajority();
+        return member.isEphemeral() || member.hasStopped() || reachesMajority();
     }
 
     private Duration forgetAfter(Member member) {
@@ -375,7 +349,7 @@ public final class Presence implements Timed {
         if (directory.isOwn(member.origin())) {
             return new Rejection(Kind.INVALID, "'" + event.name() + "' is this node; use leave to remove it");
         }
-        return event.isForced() || hasAnnouncedStop(member) || reachesMajority()
+        return event.isForced() || member.hasStopped() || reachesMajority()
                 ? null
                 : new Rejection(
                         Kind.NOT_READY,

@@ -3,7 +3,6 @@ package dev.rumor.protocol.query;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
-import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
@@ -54,7 +53,7 @@ public final class MemberQueries {
     }
 
     public static boolean hasStopped(Member member) {
-        return member.details().has(Details.STOPPED) || member.software().endsWith(Member.STOPPED_SUFFIX);
+        return member.hasStopped();
     }
 
     public static boolean isTooOld(Member member) {

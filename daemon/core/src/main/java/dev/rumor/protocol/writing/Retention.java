@@ -282,7 +282,7 @@ public final class Retention implements Timed {
     }
 
     /// A node that is too small has no map that keeps the keys of its removed records. Its entry in the member
-    /// list states this later, and not at all at the cluster version 0.2.
+    /// list states this later.
     private long removableBySetting(OriginLog log) {
         boolean isTooSmall = presence.details().has(Details.TOO_SMALL);
         boolean needsMajority = limits.whenFull() == Settings.WhenFull.TRIM && isTooSmall;
