@@ -35,16 +35,5 @@
 /// with `link.progress().restart()`. The owner states its invariants with `assert`, which tests and the swarm enable.
 /// An assertion takes constant time, and finds a bug of this node. No message of a peer may violate it.
 ///
-/// **Old cluster versions.** A first reading can skip the last column. A mesh uses its last two classes at every
-/// version.
-///
-/// | Interface | Current | Old |
-/// |---|---|---|
-/// | `AbsenceDetection` | `HeartbeatDetection` | `AnnouncedAbsences` |
-/// | `EntryFormat` | `EntryFormat.CURRENT` | `LegacyEntryFormat` |
-/// | `RouteRules` | `RouteRules.CURRENT` | `LegacyRouteRules` |
-/// | `ReceiptPolicy` of a tree | `ReceiptsByCheckpoint` | `ReceiptsByLog` |
-/// | `ComparisonPolicy` of a tree | `ComparisonBySummary` | `ComparisonByList` |
-///
 /// This package is internal and can change in any release, except for the types in `docs/reference/java.md`.
 package dev.rumor.protocol;

@@ -133,7 +133,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         Relay relay = new Relay(context, settings, directory, membership, paths);
         this.zones = new ZoneTransfers(context, paths, routes);
         this.liveness = new Liveness(context, settings, random, membership, links, routes, paths, oracle);
-        this.presence = new Presence(context, settings, random, directory, routes, membership, liveness);
+        this.presence = new Presence(context, settings, random, directory, membership, liveness);
         this.claims = new Claims(context, settings.name(), identity, links, membership, presence);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
@@ -526,7 +526,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         departures.received(link, vector);
     }
 
-    /// A link that has got its use below the cluster version 0.4 can still wait for a complete vector.
+    /// A link that has got its use in a mesh can still wait for a complete vector.
     private void received(Link link, Message.Summary summary) {
         antiEntropy.received(link, summary);
         if (!antiEntropy.needsCompleteVector() && !link.progress().isPositionKnown()) {

@@ -15,7 +15,6 @@ import dev.rumor.protocol.liveness.Timing;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.origins.Directory;
-import dev.rumor.protocol.routing.Routing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +45,6 @@ public final class Presence implements Timed {
     private final Settings settings;
     private final RandomGenerator random;
     private final Directory directory;
-    private final Routing routes;
     private final Membership membership;
     private final Liveness liveness;
 
@@ -73,7 +71,6 @@ public final class Presence implements Timed {
             Settings settings,
             RandomGenerator random,
             Directory directory,
-            Routing routes,
             Membership membership,
             Liveness liveness) {
         this.liveness = liveness;
@@ -81,7 +78,6 @@ public final class Presence implements Timed {
         this.settings = settings;
         this.random = random;
         this.directory = directory;
-        this.routes = routes;
         this.membership = membership;
     }
 
@@ -217,12 +213,6 @@ public final class Presence implements Timed {
                 && directory.isOpen()
                 && !published.proof().admission().equals(context.signatures().admission())) {
             publish(published.isActive()); // new members may not trust the previous certificate
-        }
-        if (routes.isSecondRoot() && !membership.ranked().getLast().origin().equals(published.origin())) {
-            // The clock of this node can be behind those of the others.
-            long youngest = membership.ranked().getLast().joinedMillis();
-            joinedMillis = Math.max(context.wallMillis(), Math.min(youngest + 1, Member.MAX_VERSION));
-            publish(published.isActive());
         }
         for (Origin origin : membership.verdicts().missing()) {
             Member member = membership.get(origin);

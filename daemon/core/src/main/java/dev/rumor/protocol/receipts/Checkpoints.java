@@ -48,7 +48,7 @@ final class Checkpoints implements Timed {
     private static final long REPEAT_NANOS = Duration.ofSeconds(20).toNanos();
 
     private enum Role {
-        /// The cluster is small, or its version is too low.
+        /// The cluster is small.
         NONE,
         ROOT,
         /// This node has a new parent, and waits for its complete checkpoint.

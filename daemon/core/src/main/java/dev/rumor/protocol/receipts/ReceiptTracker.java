@@ -92,7 +92,7 @@ public final class ReceiptTracker implements Timed {
     }
 
     private ReceiptPolicy policy() {
-        return routes.sendsDifferences() ? byCheckpoint : byLog;
+        return routes.isForwarding() ? byCheckpoint : byLog;
     }
 
     // --- clients

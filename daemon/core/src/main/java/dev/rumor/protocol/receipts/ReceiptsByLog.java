@@ -4,7 +4,7 @@ import dev.rumor.protocol.origins.OriginLog;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
-/// Each member sends one receipt for each log. A mesh does this, and so does a tree below the cluster version 0.4.
+/// Each member sends one receipt for each log. A mesh does this.
 @NullMarked
 final class ReceiptsByLog implements ReceiptPolicy {
 

@@ -5,7 +5,7 @@
 /// |---|---|
 /// | `ReceiptTracker` | creates the other classes; the only public one |
 /// | `ReceiptPolicy` | the decisions in which the next two differ |
-/// | `ReceiptsByLog` | a mesh, and a tree below the cluster version 0.4 |
+/// | `ReceiptsByLog` | a mesh |
 /// | `ReceiptsByCheckpoint` | a tree, in which a member confirms all logs at once |
 /// | `ReceiptSender` | sends the receipts of this node, and forwards those of others |
 /// | `ReceiptCollector`, `ReceiptTable`, `StoredCounts` | count the receipts, and determine the commits |

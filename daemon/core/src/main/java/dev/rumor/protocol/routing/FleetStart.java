@@ -54,8 +54,7 @@ final class FleetStart {
 
     private long findEnd() {
         long now = context.now();
-        if (!paths.rules().hasDetours()
-                || now < begin + QUICK_NANOS && 2 * paths.reachable() > membership.memberCount()) {
+        if (now < begin + QUICK_NANOS && 2 * paths.reachable() > membership.memberCount()) {
             return now;
         }
         if (paths.reachable() > mostReached) {

@@ -164,11 +164,6 @@ final class Mesh implements Routing {
     }
 
     @Override
-    public boolean sendsDifferences() {
-        return false;
-    }
-
-    @Override
     public Link parent() {
         return null;
     }
@@ -279,11 +274,6 @@ final class Mesh implements Routing {
     @Override
     public boolean trustsForwardedReceipts() {
         return !context.hasSecurity();
-    }
-
-    @Override
-    public boolean isSecondRoot() {
-        return false;
     }
 
     /// Each peer has its turn before one is repeated, because a single link can be the only way to many members.

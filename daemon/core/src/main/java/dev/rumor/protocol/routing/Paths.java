@@ -34,7 +34,6 @@ public final class Paths {
     private final Membership membership;
     private final Links links;
     private final VersionAgreement versions;
-    private final RouteRules legacyRules;
 
     private @Nullable Reachability detector;
 
@@ -49,18 +48,11 @@ public final class Paths {
         this.membership = membership;
         this.links = links;
         this.versions = versions;
-        this.legacyRules = new LegacyRouteRules(membership);
     }
 
     public void use(Reachability newDetector) {
         replacements = version() + 1;
         detector = newDetector;
-    }
-
-    RouteRules rules() {
-        return settings.hasConnections() && !versions.current().isBefore(ClusterVersion.V0_4)
-                ? RouteRules.CURRENT
-                : legacyRules;
     }
 
     /// Whether all members understand offers of reports.
@@ -105,9 +97,9 @@ public final class Paths {
         return link != null && link.isTo(member) && works(link) ? link : null;
     }
 
-    /// False for an unknown member.
+    /// False for an unknown member, and without connections, where records travel only on direct links.
     boolean isInOtherZone(Origin origin) {
-        Member member = rules().hasZones() && membership.hasZones() ? membership.get(origin) : null;
+        Member member = settings.hasConnections() && membership.hasZones() ? membership.get(origin) : null;
         Member own = member == null ? null : membership.get(settings.name());
         return member != null && own != null && !own.zone().equals(member.zone());
     }

@@ -42,9 +42,7 @@ public final class Relay {
 
     /// The peer chooses the route, because the graph of this node contains no removed member.
     public void sendThrough(Link link, Origin receiver, Statements statements) {
-        if (paths.rules().hasDetours()) {
-            context.send(link, new Relayed(directory.origin(), receiver, 0, statements, sign(statements)));
-        }
+        context.send(link, new Relayed(directory.origin(), receiver, 0, statements, sign(statements)));
     }
 
     private String sign(Statements statements) {

@@ -29,7 +29,8 @@ public interface Routing extends Timed {
     ///     true for records of this node
     boolean sends(Link link, Origin origin, boolean isForwarded);
 
-    /// Whether all messages reach the members through other members.
+    /// Whether all messages reach the members through other members. The members then send only differences:
+    /// checkpoints replace most receipts, and summaries most lists.
     boolean isForwarding();
 
     /// Whether the peer forwards the records of this origin that this node sends.
@@ -62,9 +63,6 @@ public interface Routing extends Timed {
     /// Whether this node collects the receipts for this origin, and announces which records are committed.
     boolean collects(Origin origin);
 
-    /// Whether the members send only differences: checkpoints replace most receipts, and summaries most lists.
-    boolean sendsDifferences();
-
     /// The link on which checkpoints arrive; null for the root.
     Link parent();
 
@@ -73,11 +71,6 @@ public interface Routing extends Timed {
 
     /// Whether a member can pass on the receipts and commits of other members. It could forge them.
     boolean trustsForwardedReceipts();
-
-    /// Only below the cluster version 0.4: whether this node is the root of a second tree,
-    /// because it cannot reach the first root although others can.
-    /// If it joins again, it gets the highest rank, and with it many members that can be its parent.
-    boolean isSecondRoot();
 
     /// Connects to random members, and calls [Listener#comparisonDue] for each connection.
     void compareWithRandomMembers(int count);

@@ -137,11 +137,6 @@ public final class Topology implements Routing {
     }
 
     @Override
-    public boolean sendsDifferences() {
-        return current.sendsDifferences();
-    }
-
-    @Override
     public Link parent() {
         return current.parent();
     }
@@ -174,11 +169,6 @@ public final class Topology implements Routing {
     @Override
     public boolean trustsForwardedReceipts() {
         return current.trustsForwardedReceipts();
-    }
-
-    @Override
-    public boolean isSecondRoot() {
-        return current.isSecondRoot();
     }
 
     @Override

@@ -271,11 +271,6 @@ final class Tree implements Routing {
     }
 
     @Override
-    public boolean sendsDifferences() {
-        return paths.rules().sendsDifferences();
-    }
-
-    @Override
     public boolean isDetached() {
         return parent == null && uplinks.reachesOlderMember();
     }
@@ -293,11 +288,6 @@ final class Tree implements Routing {
     @Override
     public boolean trustsForwardedReceipts() {
         return true;
-    }
-
-    @Override
-    public boolean isSecondRoot() {
-        return uplinks.isSecondRoot();
     }
 
     // --- other connections

@@ -49,7 +49,6 @@ final class Uplinks {
     private UsableParents usable;
     private List<Member> ranked = List.of();
     private List<Origin> missing = List.of();
-    private boolean usesZones;
 
     /// The links to older members. A detour takes precedence over the first one.
     private @Nullable Link first;
@@ -121,9 +120,7 @@ final class Uplinks {
 
     private void rank() {
         List<Origin> nowMissing = membership.verdicts().missing();
-        if (ranked == membership.ranked()
-                && missing.equals(nowMissing)
-                && usesZones == paths.rules().hasZones()) {
+        if (ranked == membership.ranked() && missing.equals(nowMissing)) {
             return;
         }
         Set<Origin> excluded = new LinkedHashSet<>(nowMissing);
@@ -132,7 +129,6 @@ final class Uplinks {
         isMakeshift |=
                 first != null && context.now() < firstSince + LAST_RESORT_NANOS && !excluded.containsAll(missing);
         missing = nowMissing;
-        usesZones = paths.rules().hasZones();
         if (ranked != membership.ranked()) {
             ranked = membership.ranked();
             int rank = (int) ranked.stream()
@@ -149,10 +145,7 @@ final class Uplinks {
                 self == null
                         ? List.of()
                         : Ranking.candidates(
-                                self,
-                                usable.without(excluded),
-                                settings.tree().fanout(),
-                                usesZones && membership.hasZones()));
+                                self, usable.without(excluded), settings.tree().fanout(), membership.hasZones()));
     }
 
     private boolean isOlder(@Nullable Link link) {
@@ -222,11 +215,6 @@ final class Uplinks {
 
     boolean reachesOlderMember() {
         return older.stream().anyMatch(member -> paths.isReached(member.origin()));
-    }
-
-    /// See [Routing#isSecondRoot].
-    boolean isSecondRoot() {
-        return first == null && paths.rules().isSecondRoot(context.now() - firstSince, older);
     }
 
     // --- events

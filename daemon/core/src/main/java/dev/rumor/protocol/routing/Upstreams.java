@@ -197,8 +197,8 @@ final class Upstreams {
     }
 
     long alarm() {
-        if (!paths.rules().hasDetours()) {
-            return Context.NEVER;
+        if (!settings.hasConnections()) {
+            return Context.NEVER; // no failure detector provides a graph for detours
         }
         return updatedVersion == version() && missingSince.size() == indirect.size()
                 ? avoidUntil

@@ -11,8 +11,6 @@
 /// | `Paths`, `Upstreams` | lead records around missing links, and into other zones |
 /// | `Relay` | leads receipts and removals around missing links |
 /// | `ZoneTransfers` | delays requests while records cross a slow link between zones |
-/// | `RouteRules` | the routes that the cluster version allows |
-/// | `LegacyRouteRules` | only below the cluster version 0.4, or without connections |
 ///
 /// This package is internal and can change in any release.
 package dev.rumor.protocol.routing;

@@ -105,7 +105,7 @@ public final class AntiEntropy implements Timed {
     }
 
     private ComparisonPolicy policy() {
-        return routes.sendsDifferences() ? bySummary : byList;
+        return routes.isForwarding() ? bySummary : byList;
     }
 
     public void start() {

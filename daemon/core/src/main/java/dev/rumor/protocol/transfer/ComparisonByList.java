@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Exchanges complete version vectors. A mesh does this, and so does a tree below the cluster version 0.4.
+/// Exchanges complete version vectors. A mesh does this.
 @NullMarked
 record ComparisonByList(Context context, Settings settings, Logs logs, Membership membership)
         implements ComparisonPolicy {
@@ -54,7 +54,7 @@ record ComparisonByList(Context context, Settings settings, Logs logs, Membershi
         return DELIVERY_MILLIS;
     }
 
-    /// Older releases count an equal hash as a receipt.
+    /// A member of a mesh counts an equal hash as a receipt.
     @Override
     public boolean wouldDigestConfirmTooMuch() {
         return logs.hasUnconfirmedRecords(membership.activeHash());

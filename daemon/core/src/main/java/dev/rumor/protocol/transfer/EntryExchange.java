@@ -113,7 +113,7 @@ public final class EntryExchange implements Timed {
         long missedMillis =
                 Math.min(Duration.ofNanos(context.now() - link.connectedAt()).toMillis(), MAX_DETACHED_MILLIS);
         List<Entry> changes = membership.changesAfter(context.wallMillis() - missedMillis - Membership.DELIVERY_MILLIS);
-        if (changes.size() > MAX_REPEATED_ENTRIES && routes.sendsDifferences() && missedMillis > 0) {
+        if (changes.size() > MAX_REPEATED_ENTRIES && routes.isForwarding() && missedMillis > 0) {
             changes = membership.changesAfter(context.wallMillis() - Membership.DELIVERY_MILLIS);
             sendSummary(link, true);
         }
@@ -196,7 +196,7 @@ public final class EntryExchange implements Timed {
     void compare(Link link) {
         Member peer = membership.get(link.origin());
         // Without offers, a summary helps only if the peer lacks few entries of a long list.
-        if (!paths.allowsEntryOffers() && !(routes.sendsDifferences() && peer != null && peer.isActive())) {
+        if (!paths.allowsEntryOffers() && !(routes.isForwarding() && peer != null && peer.isActive())) {
             sendList(link);
         } else if (beginComparison(link)) {
             sendSummary(link, true);

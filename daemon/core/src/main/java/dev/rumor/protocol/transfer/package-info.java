@@ -7,7 +7,7 @@
 /// | `AntiEntropy` | compares records and member lists with random members |
 /// | `EntryExchange`, `OfferedEntries` | sends, offers and requests the entries of the member list |
 /// | `ComparisonPolicy` | the steps in which the next two differ |
-/// | `ComparisonByList` | a mesh, and a tree below the cluster version 0.4 |
+/// | `ComparisonByList` | a mesh |
 /// | `ComparisonBySummary`, `Summaries`, `Buckets` | a tree, in which only the differences travel |
 /// | `Branches` | separates two different continuations of a log |
 /// | `RelayedStatements` | uses and answers the statements of members without a link |
