@@ -162,7 +162,7 @@ public sealed interface Event {
     /// @param value empty to remove the name
     record DetailChanged(String name, String value) implements Event {}
 
-    /// Replaces the notice of this node. Other members receive it from the cluster version 0.4 on.
+    /// Replaces the notice of this node.
     record HealthChanged(HealthNotice notice) implements Event {}
 
     /// A write has failed, or writes succeed again. The store keeps the failed writes, and repeats them.

@@ -159,7 +159,7 @@ public sealed interface Message {
 
     record Pong(long number) implements Message {}
 
-    // --- liveness, from the cluster version 0.4 on
+    // --- liveness
 
     /// Shows a neighbour that the sender runs, and that the link works in both directions.
     ///
@@ -236,7 +236,7 @@ public sealed interface Message {
     ///     lacks
     record Entries(List<Entry> entries, boolean isComplete) implements Message {}
 
-    /// Names entries of the member list, from the cluster version 0.6 on.
+    /// Names entries of the member list.
     ///
     /// @param isRequest whether the receiver answers with all its entries of these origins. Otherwise, the sender
     ///     has these entries, and the receiver requests those that it lacks
@@ -264,7 +264,7 @@ public sealed interface Message {
         NONE
     }
 
-    // --- routes, from the cluster version 0.4 on
+    // --- routes
 
     /// In a mesh: the logs whose new records the receiver sends on this link. Replaces the previous subscription.
     ///
@@ -550,7 +550,7 @@ public sealed interface Message {
     /// @param missing the first members that have not stored it, including those that are joining
     record StatusAnswer(long number, boolean isKnown, int stored, List<String> missing) implements Message {}
 
-    // --- questions to all members, between hosts of release 0.4 or later. The node ignores these messages
+    // --- questions to all members. The node ignores these messages
 
     /// @param id a random number
     /// @param hopsLeft unless it is 0, the receiver forwards the query to its other peers
@@ -571,7 +571,7 @@ public sealed interface Message {
         }
     }
 
-    /// Compares the grants and revocations of two hosts of release 0.5 or later.
+    /// Compares the grants and revocations of two hosts .
     record AccessSync(Content content) implements Message {}
 
     /// Bytes that only the host decodes.

@@ -128,7 +128,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.versions = new VersionAgreement(context, settings, membership);
         this.identity = new OwnIdentity(context, settings, random.nextLong(), directory, membership);
         this.links = new Links(context, settings, identity, directory, logs, membership, versions, this);
-        Paths paths = new Paths(settings, membership, links, versions);
+        Paths paths = new Paths(settings, membership, links);
         this.routes = new Topology(context, settings, random, directory, links, logs, membership, paths, this);
         Relay relay = new Relay(context, settings, directory, membership, paths);
         this.zones = new ZoneTransfers(context, paths, routes);

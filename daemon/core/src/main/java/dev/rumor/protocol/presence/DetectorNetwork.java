@@ -12,7 +12,6 @@ import dev.rumor.protocol.liveness.Peer;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.routing.Paths;
 import dev.rumor.protocol.routing.Routing;
 import java.util.Collection;
 import java.util.List;
@@ -21,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives the failure detector the links and the signatures of this node.
 @NullMarked
-record DetectorNetwork(
-        Context context, Settings settings, Membership membership, Links links, Routing routes, Paths paths)
+record DetectorNetwork(Context context, Settings settings, Membership membership, Links links, Routing routes)
         implements Network {
 
     @Override
@@ -37,7 +35,7 @@ record DetectorNetwork(
 
     @Override
     public boolean usesOffers() {
-        return routes.isForwarding() && paths.allowsOffers();
+        return routes.isForwarding();
     }
 
     @Override

@@ -61,7 +61,7 @@ final class HeartbeatDetection implements AbsenceDetection {
         this.random = random;
         this.membership = membership;
         this.verdicts = membership.verdicts();
-        this.network = new DetectorNetwork(context, settings, membership, links, routes, paths);
+        this.network = new DetectorNetwork(context, settings, membership, links, routes);
     }
 
     /// Call this after the member list was loaded.

@@ -8,8 +8,6 @@ import dev.rumor.protocol.liveness.Reachability;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
-import dev.rumor.protocol.members.VersionAgreement;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +31,6 @@ public final class Paths {
     private final Settings settings;
     private final Membership membership;
     private final Links links;
-    private final VersionAgreement versions;
 
     private @Nullable Reachability detector;
 
@@ -43,26 +40,15 @@ public final class Paths {
     private int distancesVersion = -1;
     private int replacements;
 
-    public Paths(Settings settings, Membership membership, Links links, VersionAgreement versions) {
+    public Paths(Settings settings, Membership membership, Links links) {
         this.settings = settings;
         this.membership = membership;
         this.links = links;
-        this.versions = versions;
     }
 
     public void use(Reachability newDetector) {
         replacements = version() + 1;
         detector = newDetector;
-    }
-
-    /// Whether all members understand offers of reports.
-    public boolean allowsOffers() {
-        return !versions.current().isBefore(ClusterVersion.V0_5);
-    }
-
-    /// Whether all members understand offers of entries.
-    public boolean allowsEntryOffers() {
-        return !versions.current().isBefore(ClusterVersion.V0_6);
     }
 
     /// Changes with the graph.

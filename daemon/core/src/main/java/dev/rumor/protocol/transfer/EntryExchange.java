@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A new entry travels along the routes of the records. A comparison finds the entries that a node has missed. When
 /// many members start, each node compares with several peers at the same time, and all of them have its missing
-/// entries. So a peer only offers the ids, and the node requests each entry once. Below the cluster version 0.6,
-/// the peer sends the entries themselves.
+/// entries. So a peer only offers the ids, and the node requests each entry once.
 @NullMarked
 public final class EntryExchange implements Timed {
 
@@ -54,7 +53,6 @@ public final class EntryExchange implements Timed {
     private final Membership membership;
     private final Links links;
     private final Routing routes;
-    private final Paths paths;
     private final OfferedEntries offered;
     private final Requests<Link, EntryId> requests;
 
@@ -68,7 +66,6 @@ public final class EntryExchange implements Timed {
         this.membership = membership;
         this.links = links;
         this.routes = routes;
-        this.paths = paths;
         this.offered = new OfferedEntries(context, membership, links, paths);
         this.requests = new Requests<>(offered);
     }
@@ -194,11 +191,7 @@ public final class EntryExchange implements Timed {
 
     /// The hashes of the two lists differ.
     void compare(Link link) {
-        Member peer = membership.get(link.origin());
-        // Without offers, a summary helps only if the peer lacks few entries of a long list.
-        if (!paths.allowsEntryOffers() && !(routes.isForwarding() && peer != null && peer.isActive())) {
-            sendList(link);
-        } else if (beginComparison(link)) {
+        if (beginComparison(link)) {
             sendSummary(link, true);
         }
     }
@@ -237,9 +230,7 @@ public final class EntryExchange implements Timed {
     // --- offers
 
     private void offer(List<Link> receivers, List<Entry> entries) {
-        if (!paths.allowsEntryOffers()) {
-            send(receivers, entries);
-        } else if (!entries.isEmpty()) {
+        if (!entries.isEmpty()) {
             context.send(
                     receivers,
                     new EntryIds(
@@ -249,7 +240,7 @@ public final class EntryExchange implements Timed {
 
     /// Asks this peer even if another one is about to send these entries. Its answer precedes its later messages.
     void request(Link link, List<Origin> origins) {
-        if (paths.allowsEntryOffers()) {
+        if (settings.hasConnections()) {
             offered.request(
                     link, origins.stream().map(each -> new EntryId(each, 0, 0)).toList());
         }
