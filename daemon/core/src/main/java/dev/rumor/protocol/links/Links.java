@@ -155,7 +155,7 @@ public final class Links implements Timed {
     }
 
     private Claim ownClaim() {
-        return identity.usesClaims() && settings.hasConnections() ? identity.claim() : null;
+        return settings.hasConnections() ? identity.claim() : null;
     }
 
     // --- connections
@@ -320,7 +320,7 @@ public final class Links implements Timed {
         if (refuseIncompatible(link, query.cluster(), query.protocol(), name)) {
             return;
         }
-        Claim claim = identity.usesClaims() ? query.claim() : null;
+        Claim claim = query.claim();
         if (claim != null && claim.claimant().isRefused()) {
             listener.claimed(link, claim);
             close(link, "it is a duplicate");
@@ -522,8 +522,7 @@ public final class Links implements Timed {
 
     /// The claim in the hello message of a member is a question, so handling it closes no link.
     private boolean hasClaim(Link link) {
-        return identity.usesClaims()
-                && link.handshake().isIdentified()
+        return link.handshake().isIdentified()
                 && link.hello().claim() != null
                 && link.hello().claim().answered() == 0;
     }

@@ -10,7 +10,6 @@ import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.message.Message.Claim;
 import dev.rumor.protocol.message.Message.Claimant;
 import dev.rumor.protocol.origins.Directory;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -32,9 +31,6 @@ public final class OwnIdentity {
 
     private final long process;
 
-    /// False if the simulator runs this code as an earlier release.
-    private final boolean usesClaims;
-
     private final Context context;
     private final Settings settings;
     private final Directory directory;
@@ -55,7 +51,6 @@ public final class OwnIdentity {
         this.process = process;
         this.directory = directory;
         this.membership = membership;
-        this.usesClaims = !ClusterVersion.supportedBy(settings.software()).isBefore(ClusterVersion.V0_4);
     }
 
     public void start(Optional<Origin> stored) {
@@ -90,10 +85,6 @@ public final class OwnIdentity {
 
     long process() {
         return process;
-    }
-
-    public boolean usesClaims() {
-        return usesClaims;
     }
 
     boolean wasAccepted() {

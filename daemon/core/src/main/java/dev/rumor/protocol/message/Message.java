@@ -39,7 +39,7 @@ public sealed interface Message {
     /// @param version version of the sender's entry in the member list, which increases with each start
     /// @param wasAccepted whether any peer has accepted this process before
     /// @param entries hash of the sender's member list; 0 asks for the complete list
-    /// @param claim null if the sender runs a release before 0.4, which must not receive a [Claim]
+    /// @param claim a peer without one must not receive a [Claim]
     record Hello(
             String cluster,
             int protocol,

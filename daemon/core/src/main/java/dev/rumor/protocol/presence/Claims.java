@@ -101,10 +101,7 @@ public final class Claims implements Timed {
 
     /// Two copies can have joined on two sides of a partition, and have no peer in common. Call this after each event.
     public void finish() {
-        if (identity.usesClaims()
-                && context.now() >= nextOwnClaim
-                && !links.all().isEmpty()
-                && presence.takeContested()) {
+        if (context.now() >= nextOwnClaim && !links.all().isEmpty() && presence.takeContested()) {
             nextOwnClaim = context.now() + REPEAT_NANOS;
             flood(null, identity.claim());
         }

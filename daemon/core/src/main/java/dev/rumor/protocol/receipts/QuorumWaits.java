@@ -141,7 +141,7 @@ final class QuorumWaits {
         }
     }
 
-    /// Release 0.2 does not report its gaps, and this node forgets those of others when it trims its log.
+    /// This node forgets the gaps of other members when it trims its log.
     private static boolean isProvable(Wait wait) {
         return wait.number > Math.max(wait.log.lastBeforeGap(), wait.log.begin().number());
     }
