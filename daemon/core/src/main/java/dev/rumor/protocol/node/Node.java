@@ -160,16 +160,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
         LagWindow window = new LagWindow(context, settings, membership, liveness::cutOff);
         this.publisher = new Publisher(
-                context,
-                settings,
-                directory,
-                logs,
-                receipts,
-                window,
-                throttle,
-                disk,
-                versions::current,
-                links::requireVersion);
+                context, settings, directory, logs, receipts, window, throttle, disk, links::requireVersion);
         this.closedLogs = new ClosedLogs(context, logs, membership, retention);
         this.departures = new Departures(context, links, logs, membership, presence, publisher, antiEntropy);
         this.disputes = new DisputedRemovals(

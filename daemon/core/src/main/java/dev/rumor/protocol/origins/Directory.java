@@ -176,15 +176,6 @@ public final class Directory implements Timed {
         return Math.max(last.number() + 1, millis << Position.CLOCK_SHIFT);
     }
 
-    /// Raises the [#nextNumber] of a run, so that the run ends at a [NumberSeal]. Two copies of this directory
-    /// that write in the same millisecond usually choose different ones.
-    public long withNumberSeal(long first, int count) {
-        int perMillisecond = 1 << Position.CLOCK_SHIFT;
-        long from = first % perMillisecond == 0 ? first + random.nextInt(perMillisecond / 2) : first;
-        long last = NumberSeal.atOrAfter(context.signatures(), origin, from + count - 1);
-        return last < Position.MAX_NUMBER ? last - count + 1 : first;
-    }
-
     @Override
     public void expired() {
         if (context.now() >= alarm()) {

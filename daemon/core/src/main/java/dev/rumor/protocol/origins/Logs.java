@@ -286,10 +286,10 @@ public final class Logs {
 
     /// Lets the host encode and store new records of this node. They become part of the log when they are
     /// durable.
-    public void appendOwn(Origin own, long first, int count, long cost, List<Run.Draft> drafts, boolean isSealed) {
+    public void appendOwn(Origin own, long first, int count, long cost, List<Run.Draft> drafts) {
         OriginLog log = logs.computeIfAbsent(own, Logs::emptyLog);
         long lastClock = clock.next(count, context.wallMillis());
-        context.add(new Effect.AppendOwn(own, log.received(), first, lastClock, drafts, isSealed));
+        context.add(new Effect.AppendOwn(own, log.received(), first, lastClock, drafts, context.hasSecurity()));
         log.ownWriteStarted();
         write(own, new Position(first + count - 1, 0), lastClock, cost);
     }

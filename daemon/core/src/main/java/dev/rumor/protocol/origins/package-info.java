@@ -8,7 +8,7 @@
 /// | `ReceiptDemand` | which receipts for one log are awaited |
 /// | `MemberGaps` | the records that members have skipped, which do not count as stored |
 /// | `Directory` | identifies the data directory, and gives it a new origin if it has lost records |
-/// | `NumberSeal` | proves such a loss below the cluster version 0.5 |
+/// | `NumberSeal` | proves such a loss for runs from before the cluster version 0.5 |
 /// | `HybridClock` | the timestamps of new records |
 ///
 /// This package is internal and can change in any release.

@@ -28,8 +28,8 @@
 /// * New and former members, if the peer has added fewer than 1,000 in this hour.
 ///
 /// Half of the running hash is a *seal*: 32 bits that only the key of the origin can compute. A node checks one seal
-/// per second for each peer, so a member would need about a century to guess one. With an older cluster version, the
-/// seal is 16 bits of the record number, and a peer has one attempt per day and start of the node.
+/// per second for each peer, so a member would need about a century to guess one. In runs from before the cluster
+/// version 0.5, the seal is 16 bits of the record number, and a peer has one attempt per day and start of the node.
 ///
 /// This package is internal and can change in any release.
 package dev.rumor.protocol.trust;

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// Writes the records of clients to the log of this node.
 ///
@@ -55,7 +54,6 @@ public final class Publisher implements Timed {
     private final LagWindow window;
     private final WriteThrottle throttle;
     private final DiskHealth disk;
-    private final Supplier<ClusterVersion> version;
     private final Function<ClusterVersion, Rejection> requireVersion;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
@@ -84,9 +82,7 @@ public final class Publisher implements Timed {
             LagWindow window,
             WriteThrottle throttle,
             DiskHealth disk,
-            Supplier<ClusterVersion> version,
             Function<ClusterVersion, Rejection> requireVersion) {
-        this.version = version;
         this.requireVersion = requireVersion;
         this.context = context;
         this.settings = settings;
@@ -233,11 +229,7 @@ public final class Publisher implements Timed {
             count += request.draft().count();
         }
         writtenTo = directory.origin();
-        boolean isSealed = context.hasSecurity() && !version.get().isBefore(ClusterVersion.V0_5);
-        if (context.hasSecurity() && !isSealed) {
-            first = directory.withNumberSeal(first, count);
-        }
-        logs.appendOwn(directory.origin(), first, count, cost, drafts, isSealed);
+        logs.appendOwn(directory.origin(), first, count, cost, drafts);
         window.written(first + count - 1, cost);
         if (logs.isFull() || window.needsReceipts()) {
             // The next records wait for the receipts of these.
