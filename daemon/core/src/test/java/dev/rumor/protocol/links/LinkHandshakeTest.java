@@ -35,11 +35,11 @@ class LinkHandshakeTest {
 
     @Test
     void a_higher_version_has_to_be_stated_again() {
-        assertThat(handshake.hasStated(ClusterVersion.V0_2)).isFalse();
-        handshake.helloSent(ClusterVersion.V0_3);
-        assertThat(handshake.hasStated(ClusterVersion.V0_3)).isTrue();
-        assertThat(handshake.hasStated(ClusterVersion.V0_4)).isFalse();
-        assertThatThrownBy(() -> handshake.helloSent(ClusterVersion.V0_2)).isInstanceOf(AssertionError.class);
+        assertThat(handshake.hasStated(ClusterVersion.V0_7)).isFalse();
+        handshake.helloSent(ClusterVersion.V0_8);
+        assertThat(handshake.hasStated(ClusterVersion.V0_8)).isTrue();
+        assertThat(handshake.hasStated(new ClusterVersion(0, 9))).isFalse();
+        assertThatThrownBy(() -> handshake.helloSent(ClusterVersion.V0_7)).isInstanceOf(AssertionError.class);
     }
 
     @Test

@@ -116,7 +116,7 @@ public final class ScriptedCluster implements Clock, Roster, Network, Peer {
     @Override
     public List<Member> others() {
         return others.stream()
-                .map(each -> new Member(each, 1, true, 0, false, List.of("x:1"), "0.4.0"))
+                .map(each -> new Member(each, 1, true, 0, false, List.of("x:1"), "0.8.0"))
                 .toList();
     }
 

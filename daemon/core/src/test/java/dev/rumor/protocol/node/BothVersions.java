@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs the tests of a subclass at the newest cluster version, and at the oldest one.
+/// Runs the tests of a subclass at the newest cluster version, and at the lowest one.
 @ParameterizedClass(name = "cluster version {0}")
 @MethodSource("versions")
 abstract class BothVersions {

@@ -23,6 +23,7 @@ import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -434,27 +435,33 @@ class CompromisedMemberTest extends BothVersions {
                 .isEmpty();
     }
 
+    /// The end of a run that was written below the cluster version 0.5.
+    private long sealedNumberFrom(long first) {
+        return LongStream.iterate(first, number -> number + 1)
+                .filter(number -> NumberSeal.isValid(victim.signatures, victim.origin(), number))
+                .findFirst()
+                .orElseThrow();
+    }
+
     @Test
     void only_a_sealed_number_that_the_log_has_not_used_proves_a_loss() {
         long used = broadcast(victim).end().number();
         assertThat(believesLossOf(used)).isFalse();
-        assertThat(believesLossOf(NumberSeal.atOrAfter(victim.signatures, victim.origin(), used + 1)))
-                .isTrue();
+        assertThat(believesLossOf(sealedNumberFrom(used + 1))).isTrue();
     }
 
     @Test
     void it_cannot_try_one_number_after_another() {
-        long sealed = NumberSeal.atOrAfter(victim.signatures, victim.origin(), 1);
+        long sealed = sealedNumberFrom(1);
         assertThat(believesLossOf(sealed + 1)).isFalse();
         pass(60);
         assertThat(believesLossOf(sealed)).isFalse();
     }
 
     @Test
-    void runs_have_a_seal_only_if_all_members_accept_it() {
+    void runs_have_a_seal() {
         broadcast(victim);
-        assertThat(victim.effects(Effect.AppendOwn.class).getLast().isSealed())
-                .isEqualTo(!victim.node.status().clusterVersion().isBefore(ClusterVersion.V0_5));
+        assertThat(victim.effects(Effect.AppendOwn.class).getLast().isSealed()).isTrue();
     }
 
     @Test

@@ -13,7 +13,6 @@ import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Both ways to find absent members reach the same verdicts.
 class LivenessTest extends BothVersions {
 
     private final ScriptedPeers peers = new ScriptedPeers(started("node"));
@@ -33,7 +32,7 @@ class LivenessTest extends BothVersions {
         assertThat(absentAfterAMinute()).isEmpty();
 
         assertThat(peers.host.node.status().clusterVersion()).isEqualTo(version);
-        assertThat(peers.sentTo(A, Message.Heartbeat.class).isEmpty()).isEqualTo(version.isBefore(ClusterVersion.V0_4));
+        assertThat(peers.sentTo(A, Message.Heartbeat.class)).isNotEmpty();
     }
 
     private List<Origin> absentAfterAMinute() {

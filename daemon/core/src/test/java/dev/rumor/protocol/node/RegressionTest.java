@@ -505,12 +505,10 @@ class RegressionTest extends BothVersions {
         long cutoff = TestHost.WALL_MILLIS << Run.CLOCK_COUNTER_BITS;
         host.effects.clear();
         send(new Message.Digest(cutoff, 0, 0, 0));
-        Class<? extends Message> comparison =
-                version.isBefore(ClusterVersion.V0_6) ? Message.Entries.class : Message.Summary.class;
-        assertThat(host.sent(comparison)).isEmpty();
+        assertThat(host.sent(Message.Summary.class)).isEmpty();
         send(new Message.Entries(List.of(member(PEER).withVersion(ahead, true)), false));
         send(new Message.Digest(cutoff, 0, 0, 0));
-        assertThat(host.sent(comparison)).hasSize(1);
+        assertThat(host.sent(Message.Summary.class)).hasSize(1);
     }
 
     /// Another process with a copy of the directory can have sent a receipt with a version between the two.

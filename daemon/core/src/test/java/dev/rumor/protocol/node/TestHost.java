@@ -140,7 +140,7 @@ public final class TestHost {
         handle(stored.with(version()));
     }
 
-    /// Returns a host that starts like a new daemon: at the oldest cluster version, which can rise.
+    /// Returns a host that starts like a new daemon: at the lowest cluster version, which can rise.
     static TestHost startedAtOldestVersion(Settings settings) {
         TestHost host = new TestHost(settings);
         host.handle(Event.Started.empty(WALL_MILLIS));

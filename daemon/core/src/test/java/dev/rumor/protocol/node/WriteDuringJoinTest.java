@@ -27,8 +27,8 @@ class WriteDuringJoinTest {
     void writeAfterTheHello() {
         host.handle(new Event.Connected(A.tag(), false));
         peers.send(A, new Message.Hello("test", Message.PROTOCOL, A, 1, 1, false, 0, TestHost.SOFTWARE));
-        write(1, ClusterVersion.V0_3);
-        write(2, ClusterVersion.V0_2);
+        write(1, ClusterVersion.V0_8);
+        write(2, ClusterVersion.V0_7);
     }
 
     private void write(long request, ClusterVersion needed) {
@@ -67,9 +67,9 @@ class WriteDuringJoinTest {
 
     @Test
     void anOlderMemberInTheListPreventsOnlyTheWritesThatNeedTheVersion() {
-        write(3, ClusterVersion.V0_3);
+        write(3, ClusterVersion.V0_8);
 
-        peers.sendEntries(A, older(A), new Member(B, 1, true, 2, false, List.of("b:1"), "0.2.0"));
+        peers.sendEntries(A, older(A), new Member(B, 1, true, 2, false, List.of("b:1"), "0.7.0"));
 
         assertThat(stored()).containsExactly(2L);
         assertThat(rejections()).containsExactly(Kind.NEEDS_UPGRADE, Kind.NEEDS_UPGRADE);
@@ -79,7 +79,7 @@ class WriteDuringJoinTest {
     @Test
     void aSilentPeerDelaysAllWritesForFiveSecondsInTotal() {
         peers.pass(4);
-        write(3, ClusterVersion.V0_3);
+        write(3, ClusterVersion.V0_8);
         assertThat(rejections()).isEmpty();
 
         peers.pass(2);

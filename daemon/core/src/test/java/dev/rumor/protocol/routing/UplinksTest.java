@@ -53,7 +53,7 @@ class UplinksTest {
         VersionAgreement versions = new VersionAgreement(context, settings, membership);
         OwnIdentity identity = new OwnIdentity(context, settings, 0, directory, membership);
         links = new Links(context, settings, identity, directory, logs, membership, versions, new NoListener());
-        Paths paths = new Paths(settings, membership, links, versions);
+        Paths paths = new Paths(settings, membership, links);
         paths.use(cluster.detector);
         uplinks = new Uplinks(context, settings, links, membership, paths);
     }
