@@ -60,14 +60,9 @@ public enum Exemption {
     /// A value with a TTL ends early or returns, after a wrong clock has passed its expiry or has gone back.
     WRONG_CLOCK,
 
-    // --- liveness and older releases
+    // --- liveness
     /// A member with mostly bad connections turns absent after a short pause.
     PAUSE_WHILE_SUSPECTED,
     /// A node notices an absence late while it waits to store its origin.
     JUDGE_WAITS_FOR_DISK,
-    /// A verdict is wrong before all nodes have used the failure detector for 20 s.
-    DETECTOR_NOT_ACTIVE,
-    /// An older node, or a cluster with an older version, confirms, removes members, forgets deletions, and shows or
-    /// loses values as that release does.
-    OLDER_RELEASE,
 }

@@ -100,26 +100,21 @@ public final class SimulatedHost implements Endpoint {
 
     /// Selects the release for the next start. A release does not start on the disk of a newer cluster.
     ///
-    /// @param newSoftware see [ClusterVersion], and [Release02#SOFTWARE]
+    /// @param newSoftware see [ClusterVersion]
     public void install(String newSoftware) {
         reportFault("install " + newSoftware + " on " + this);
         software = newSoftware;
-    }
-
-    /// Whether the running or the last process is one of release 0.2.
-    public boolean runsRelease02() {
-        return settings != null && settings.software().equals(Release02.SOFTWARE);
     }
 
     private void startNode(List<String> seeds) {
         settings = simulation.settings(
                 name, simulation.host(number) == this ? name : name + "-clone", !seeds.isEmpty(), software);
         node = simulation.createNode(this, settings);
-        start(runsRelease02() ? Release02.wrap(node::handle) : node::handle, seeds);
-        if (isTransient && !runsRelease02()) {
+        start(node::handle, seeds);
+        if (isTransient) {
             handle(new Event.DetailChanged(Details.TRANSIENT, "true"));
         }
-        if (!zone.isEmpty() && !ClusterVersion.supportedBy(software).isBefore(ClusterVersion.V0_4)) {
+        if (!zone.isEmpty()) {
             handle(new Event.DetailChanged(Details.ZONE, zone));
         }
     }
@@ -145,7 +140,7 @@ public final class SimulatedHost implements Endpoint {
     }
 
     boolean isTransient() {
-        return isTransient && !runsRelease02();
+        return isTransient;
     }
 
     /// The processes that start from now on have this value in the tag `zone`, instead of the one from
@@ -162,7 +157,7 @@ public final class SimulatedHost implements Endpoint {
     /// Stops the process cleanly, so that it loses no writes. This takes some milliseconds.
     public void stop() {
         reportFault("stop " + this);
-        if (process != null && isTransient && !runsRelease02()) {
+        if (process != null && isTransient) {
             process.leaveAndStop(simulation.nextRequest());
         } else if (process != null) {
             process.stop(false);
@@ -388,9 +383,7 @@ public final class SimulatedHost implements Endpoint {
     ///
     /// @return see [#write(List)]
     public long changeRollout(Function<RolloutEngine, Preparation> request) {
-        return process == null || isPaused() || runsRelease02()
-                ? NO_REQUEST
-                : process.replica().changeRollout(request);
+        return process == null || isPaused() ? NO_REQUEST : process.replica().changeRollout(request);
     }
 
     /// Notifies the running process that its [SimulatedGates] have a new result.

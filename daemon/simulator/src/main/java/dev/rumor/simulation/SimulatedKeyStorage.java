@@ -49,22 +49,18 @@ final class SimulatedKeyStorage {
         this.random = new SplittableRandom(Objects.hash(simulation.options().seed(), host.number(), simulation.now()));
     }
 
-    /// Release 0.2 has no notes.
     StoredKeys.Saved load(ReplicaOptions options) {
         store.refuseCommitsWhile(() -> false);
         if (store.isEmpty()) {
-            ClusterNotes notes =
-                    host.disk().origin() == null && !host.runsRelease02() ? ClusterNotes.NEW : ClusterNotes.NONE;
+            ClusterNotes notes = host.disk().origin() == null ? ClusterNotes.NEW : ClusterNotes.NONE;
             StoredKeys.create(store, notes.encode(), options.mustJoin() ? host.wallMillis() : 0);
             store.commit();
         }
         LongUnaryOperator memory = options.limits()::maxOwnMemory;
-        StoredKeys.Saved saved = host.runsRelease02()
-                ? keys.load(memory)
-                : ClusterNotes.load(keys, memory, host.disk().start(host.wallMillis()), options.mustJoin());
+        StoredKeys.Saved saved =
+                ClusterNotes.load(keys, memory, host.disk().start(host.wallMillis()), options.mustJoin());
         store.refuseCommitsWhile(() -> process.store().isFull() || host.refusesCommits());
-        Commit.Notes none = new Commit.Notes(ClusterNotes.NONE.encode(), new byte[0], false);
-        return host.runsRelease02() ? new StoredKeys.Saved(saved.map(), none) : saved;
+        return saved;
     }
 
     StoredKeys keys() {
@@ -76,7 +72,7 @@ final class SimulatedKeyStorage {
     }
 
     void add(Commit commit) {
-        commits.add(host.runsRelease02() ? new Commit(commit.state(), commit.keys(), StoredKeys.notes(store)) : commit);
+        commits.add(commit);
         isBusy = true;
         simulation.observers().commitBegan(host);
         afterSync(() -> {

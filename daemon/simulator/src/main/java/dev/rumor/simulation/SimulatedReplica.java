@@ -69,7 +69,7 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
         ReplicaOptions options = new ReplicaOptions(
                 host.keyLimits(),
                 HIDE_AFTER,
-                host.settings().hasSeeds() && !host.runsRelease02(),
+                host.settings().hasSeeds(),
                 host.isTransient(),
                 simulation.hasSecurity(),
                 simulation.keptRemovals(),
@@ -170,8 +170,7 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
     // --- events and effects of the core
 
     void eventOccurred(Event event) {
-        // Release 0.2 confirms records before its map has applied them.
-        if (ReplicaEvent.concerns(event) && !(event instanceof Event.Stored && host.runsRelease02())) {
+        if (ReplicaEvent.concerns(event)) {
             handle(new ReplicaEvent.Occurred(event));
         }
     }
@@ -273,7 +272,7 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
             List<LoggedRecord> records = new ArrayList<>();
             for (int k = 0; k < run.count(); k++) {
                 byte[] content = simulation.encoder().content(run, k);
-                if (content != null && (!host.runsRelease02() || Release02.canDecode(content))) {
+                if (content != null) {
                     records.add(new LoggedRecord(run.first() + k, run.clock() - (run.count() - 1 - k), content));
                 }
             }

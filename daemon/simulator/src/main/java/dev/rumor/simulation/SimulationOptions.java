@@ -21,8 +21,6 @@ import java.util.function.UnaryOperator;
 /// @param keepsDiskHistory whether [dev.rumor.simulation.disk.SimulatedDisk#copy] can be used; this needs more
 ///     memory
 /// @param configure changes the settings of the nodes, except for names and addresses
-/// @param zones an existing cluster with zones already has the newest cluster version, so its hosts cannot start an
-///     older release
 public record SimulationOptions(
         int hosts,
         long seed,

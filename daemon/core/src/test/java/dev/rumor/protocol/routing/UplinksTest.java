@@ -54,8 +54,17 @@ class UplinksTest {
         OwnIdentity identity = new OwnIdentity(context, settings, 0, directory, membership);
         links = new Links(context, settings, identity, directory, logs, membership, versions, new NoListener());
         Paths paths = new Paths(settings, membership, links);
-        paths.use(cluster.detector);
         uplinks = new Uplinks(context, settings, links, membership, paths);
+        endFleetStart(paths);
+        paths.use(cluster.detector);
+    }
+
+    /// A node dials its parents only after it has reached most members.
+    private void endFleetStart(Paths paths) {
+        ScriptedCluster complete = new ScriptedCluster(false);
+        complete.receive(hears(NEIGHBOUR, SELF, DISTANT), hears(DISTANT, NEIGHBOUR));
+        paths.use(complete.detector);
+        uplinks.update(false);
     }
 
     @Test

@@ -514,9 +514,6 @@ public final class InvariantChecker implements SimulationObserver {
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         ProcessHistory process = processes.get(host);
-        if (event instanceof Event.Received received) {
-            MessageVersions.check(host, process.release, received.message());
-        }
         updateHistory(process, event);
         checks += 1 + effects.size();
         for (Effect effect : effects) {

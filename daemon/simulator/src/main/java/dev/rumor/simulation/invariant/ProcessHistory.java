@@ -7,7 +7,6 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.ReferenceModel.BroadcastRun;
@@ -26,7 +25,6 @@ final class ProcessHistory {
     record Broadcast(Quorum quorum, BroadcastRun run) {}
 
     final SimulatedHost host;
-    final ClusterVersion release;
     private final Simulation simulation;
     private final ReferenceModel model;
     private final DirectoryHistory directories;
@@ -54,8 +52,6 @@ final class ProcessHistory {
 
     ProcessHistory(SimulatedHost host, Simulation simulation, ReferenceModel model, DirectoryHistory directories) {
         this.host = host;
-        this.release = ClusterVersion.supportedBy(
-                host.settings() == null ? Simulation.SOFTWARE : host.settings().software());
         this.simulation = simulation;
         this.members = new MemberView(simulation, model.loadMembers(List.of()));
         this.model = model;

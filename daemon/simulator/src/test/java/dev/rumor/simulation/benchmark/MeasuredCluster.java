@@ -2,7 +2,6 @@ package dev.rumor.simulation.benchmark;
 
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -48,8 +47,7 @@ final class MeasuredCluster implements SimulationObserver {
     }
 
     private static boolean reachesAll(Status status) {
-        return !status.clusterVersion().isBefore(ClusterVersion.V0_4)
-                && status.members().stream().allMatch(Status.MemberStatus::isReached);
+        return status.members().stream().allMatch(Status.MemberStatus::isReached);
     }
 
     static boolean hasCommittedAll(Status status) {

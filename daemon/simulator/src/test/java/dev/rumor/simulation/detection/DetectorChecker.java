@@ -4,7 +4,6 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -20,13 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// Checks each [Property] of the failure detector in a cluster with connections. This class passes the events of
 /// the simulation to the checks. It reads the verdicts of a node only if they can have changed, and checks the time
 /// limits once per second.
-///
-/// The checks apply when all running nodes have had the cluster version 0.4 for [#UPGRADE].
 public final class DetectorChecker implements SimulationObserver {
 
-    private static final Duration UPGRADE = Duration.ofSeconds(20);
     private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long NEVER = Long.MAX_VALUE;
 
     private final Simulation simulation;
     private final Map<SimulatedHost, ProcessView> processes = new LinkedHashMap<>();
@@ -43,23 +38,17 @@ public final class DetectorChecker implements SimulationObserver {
         throw new Violation(property.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + text);
     };
 
-    private boolean includesOlderReleases;
-    private long activeFrom = NEVER;
     private long nextCheck;
 
     private DetectorChecker(Simulation simulation) {
         this.simulation = simulation;
         this.steadyState = new SteadyState(simulation);
-        this.accuracy =
-                new AccuracyCheck(processes, simulation.exemptions(), text -> reportIfActive(Property.ACCURACY, text));
+        this.accuracy = new AccuracyCheck(processes, simulation.exemptions(), text -> report(Property.ACCURACY, text));
         this.completeness = new CompletenessCheck(
-                simulation.hosts(), simulation.exemptions(), text -> reportIfActive(Property.COMPLETENESS, text));
+                simulation.hosts(), simulation.exemptions(), text -> report(Property.COMPLETENESS, text));
         this.stability = new StabilityCheck(text -> report(Property.STABILITY, text));
-        this.removals = new RemovalCheck(
-                simulation.hosts(),
-                completeness.contacts(),
-                simulation.exemptions(),
-                text -> report(Property.MAJORITY, text));
+        this.removals =
+                new RemovalCheck(simulation.hosts(), completeness.contacts(), text -> report(Property.MAJORITY, text));
         this.faultCost = new FaultCostCheck(simulation.hosts().size(), text -> report(Property.BOUNDED_COST, text));
         this.entryCost = new EntryCostCheck(simulation.hosts().size(), text -> report(Property.BOUNDED_COST, text));
         this.idleCost = new IdleCostCheck(text -> report(Property.BOUNDED_COST, text));
@@ -72,39 +61,18 @@ public final class DetectorChecker implements SimulationObserver {
         return checker;
     }
 
-    /// Applies the checks from the start and at each cluster version, although older releases violate them.
-    public void includeOlderReleases() {
-        includesOlderReleases = true;
-    }
-
     /// Passes each violation to this consumer. By default, the first one throws a [Violation].
     public void reportTo(BiConsumer<Property, String> consumer) {
         violations = consumer;
-    }
-
-    private void reportIfActive(Property property, String text) {
-        if (!simulation.exemptions().excuse(Exemption.DETECTOR_NOT_ACTIVE, !isActive())) {
-            report(property, text);
-        }
     }
 
     private void report(Property property, String text) {
         violations.accept(property, text);
     }
 
-    /// Whether the checks apply at the moment.
-    public boolean isActive() {
-        return includesOlderReleases || simulation.now() >= activeFrom;
-    }
-
-    /// False while a node has an earlier cluster version. A new directory has one until it reaches a seed.
-    public boolean isUpgraded() {
-        return includesOlderReleases || activeFrom != NEVER;
-    }
-
     /// Whether stability and cost have been checked for this time without interruption.
     public boolean hasCheckedIdleCluster(Duration time) {
-        return isActive() && steadyState.idleNanos() >= time.toNanos();
+        return steadyState.idleNanos() >= time.toNanos();
     }
 
     private boolean mustBeIdle() {
@@ -116,20 +84,14 @@ public final class DetectorChecker implements SimulationObserver {
     @Override
     public void processStarted(SimulatedHost host) {
         processes.put(host, new ProcessView(host, simulation.now()));
-        processesChanged();
+        steadyState.changed();
     }
 
     @Override
     public void processEnded(SimulatedHost host, String reason) {
         processes.remove(host);
         stability.processEnded(host);
-        processesChanged();
-    }
-
-    private void processesChanged() {
         steadyState.changed();
-        boolean isUpgraded = processes.values().stream().allMatch(ProcessView::usesDetector);
-        activeFrom = isUpgraded ? Math.min(activeFrom, simulation.now() + UPGRADE.toNanos()) : NEVER;
     }
 
     @Override
@@ -192,19 +154,13 @@ public final class DetectorChecker implements SimulationObserver {
         if (event instanceof Event.OriginOpened) {
             process.originOpened(simulation.now());
         }
-        // Before the cluster version 0.4, a link can change a verdict without a new version of the member list.
-        boolean hasOtherLinks = event instanceof Event.Disconnected;
         for (int k = 0; k < effects.size(); k++) {
-            Effect effect = effects.get(k);
-            hasOtherLinks |= effect instanceof Effect.Accept || effect instanceof Effect.Close;
-            effectCaused(process, effect);
+            effectCaused(process, effects.get(k));
         }
-        if (hasOtherLinks || process.isOutdated()) {
+        if (process.isOutdated()) {
             process.update(simulation.now(), (before, after) -> verdictChanged(process, before, after));
         }
-        if (!process.offersEntries()) {
-            entryCost.olderVersionRuns();
-        } else if (event instanceof Event.Received(long _, Message.Entries entries)) {
+        if (event instanceof Event.Received(long _, Message.Entries entries)) {
             entryCost.received(process, entries);
         }
         if (simulation.now() >= nextCheck) {
@@ -224,9 +180,8 @@ public final class DetectorChecker implements SimulationObserver {
             steadyState.changed(); // the node has waited up to a minute for the origin of these records
         } else if (effect instanceof Effect.OpenOrigin) {
             process.openingOrigin();
-        } else if (effect instanceof Effect.SaveClusterVersion save) {
-            process.raised(save.version());
-            processesChanged();
+        } else if (effect instanceof Effect.SaveClusterVersion) {
+            steadyState.changed();
         } else if (effect instanceof Effect.SaveEntry(Removal removal) && removal.reason() == Removal.Reason.ABSENT) {
             removals.removed(process, removal.origin(), simulation.now());
             steadyState.removed(process.host, removal.origin().name());

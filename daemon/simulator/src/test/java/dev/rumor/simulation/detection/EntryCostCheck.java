@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Limits the copies of member entries under any faults, while all processes have the cluster version 0.6. On average,
+/// Limits the copies of member entries under any faults. On average,
 /// a process may get each entry [#MAX_COPIES] times.
 ///
 /// Three kinds of entries are no copies. A joining node gets the complete list from each of its seeds. Each peer
@@ -29,7 +29,6 @@ final class EntryCostCheck {
     /// The entries that have arrived at each process in this period.
     private final Map<ProcessView, Set<Member>> arrived = new HashMap<>();
 
-    private boolean hadOlderVersion;
     private long entries;
     private long copies;
     private long periodStart;
@@ -58,22 +57,16 @@ final class EntryCostCheck {
         }
     }
 
-    /// A process with an older cluster version sends complete lists, and gets an answer to each of them.
-    void olderVersionRuns() {
-        hadOlderVersion = true;
-    }
-
     void check(long now) {
         if (now - periodStart < PERIOD.toNanos()) {
             return;
         }
         // The average of a few entries says little: a link that breaks loses the copy, and the next link repeats it.
-        if (!hadOlderVersion && copies > MAX_COPIES * (entries + members)) {
+        if (copies > MAX_COPIES * (entries + members)) {
             violations.accept("the members get " + copies + " copies of " + entries + " entries, but the limit is "
                     + MAX_COPIES + " of each");
         }
         arrived.clear();
-        hadOlderVersion = false;
         entries = 0;
         copies = 0;
         periodStart = now;

@@ -3,7 +3,6 @@ package dev.rumor.simulation.detection;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -20,7 +19,6 @@ final class ProcessView {
     final SimulatedHost host;
     private Map<Origin, Verdict> verdicts = Map.of();
     private long membersVersion = -1;
-    private ClusterVersion clusterVersion;
 
     /// The start of the process, or the end of its last completed pause.
     private long awakeSince;
@@ -39,7 +37,6 @@ final class ProcessView {
 
     ProcessView(SimulatedHost host, long now) {
         this.host = host;
-        this.clusterVersion = host.disk().clusterVersion();
         this.awakeSince = now;
         this.pausedAt = now;
         this.awakeBeforePause = now;
@@ -124,21 +121,7 @@ final class ProcessView {
         return verdict != null && verdict.isAbsent;
     }
 
-    // --- the cluster version
-
-    void raised(ClusterVersion version) {
-        clusterVersion = version;
-    }
-
     boolean lists(Origin member) {
         return verdicts.containsKey(member);
-    }
-
-    boolean offersEntries() {
-        return !clusterVersion.isBefore(ClusterVersion.V0_6);
-    }
-
-    boolean usesDetector() {
-        return !clusterVersion.isBefore(ClusterVersion.V0_4);
     }
 }

@@ -3,8 +3,6 @@ package dev.rumor.simulation.detection;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.simulation.Exemption;
-import dev.rumor.simulation.Exemptions;
 import dev.rumor.simulation.SimulatedHost;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -17,14 +15,12 @@ final class RemovalCheck {
 
     private final List<SimulatedHost> hosts;
     private final Contacts contacts;
-    private final Exemptions exemptions;
     private final Consumer<String> violations;
 
     /// Only the first node decides. The others merge its removal.
     private final Set<Origin> removed = new HashSet<>();
 
-    RemovalCheck(List<SimulatedHost> hosts, Contacts contacts, Exemptions exemptions, Consumer<String> violations) {
-        this.exemptions = exemptions;
+    RemovalCheck(List<SimulatedHost> hosts, Contacts contacts, Consumer<String> violations) {
         this.hosts = hosts;
         this.contacts = contacts;
         this.violations = violations;
@@ -49,15 +45,13 @@ final class RemovalCheck {
                         || !removed.contains(each.origin())
                         || reached.contains(each.name()))
                 .count();
-        if (2 * count <= remaining && !exemptions.excuse(Exemption.OLDER_RELEASE, !judge.usesDetector())) {
+        if (2 * count <= remaining) {
             violations.accept(judge.host + " removes " + origin + ", but reaches only " + reached + " of " + remaining
                     + " members");
         }
     }
 
     private static boolean needsMajority(Member member) {
-        return !member.isEphemeral()
-                && !member.details().has(Details.STOPPED)
-                && !member.software().endsWith(Member.STOPPED_SUFFIX);
+        return !member.isEphemeral() && !member.details().has(Details.STOPPED);
     }
 }

@@ -151,8 +151,7 @@ public final class ReceiptChecker implements SimulationObserver {
                 .count());
         Violation.unless(
                 wait.quorum.equals(Quorum.ALL)
-                        || exemptions.accept(() -> holders(id).size() >= needed.getAsInt())
-                        || isOld(host),
+                        || exemptions.accept(() -> holders(id).size() >= needed.getAsInt()),
                 "%s confirms %s for the quorum %s, but only %d members have stored the record",
                 host,
                 id,
@@ -161,7 +160,7 @@ public final class ReceiptChecker implements SimulationObserver {
         if (wait.quorum.equals(Quorum.ALL)) {
             for (Member member : members) {
                 Violation.unless(
-                        exemptions.accept(() -> hasStored(member, id) || isRemoved(member)) || isOld(host),
+                        exemptions.accept(() -> hasStored(member, id) || isRemoved(member)),
                         "%s confirms %s for all members, but the %s member %s has not stored the record",
                         host,
                         id,
@@ -175,14 +174,8 @@ public final class ReceiptChecker implements SimulationObserver {
         return removed.contains(member.origin()) && exemptions.allow(Exemption.QUORUM_WITHOUT_REMOVED_MEMBER);
     }
 
-    private boolean isOld(SimulatedHost host) {
-        return exemptions.excuse(Exemption.OLDER_RELEASE, host.runsRelease02());
-    }
-
     private boolean mayAnswerWrongly(SimulatedHost host, RecordId id) {
-        return isOld(host)
-                || exemptions.excuse(
-                        Exemption.AMBIGUOUS_STATUS, id.number > forks.getOrDefault(id.origin, Long.MAX_VALUE));
+        return exemptions.excuse(Exemption.AMBIGUOUS_STATUS, id.number > forks.getOrDefault(id.origin, Long.MAX_VALUE));
     }
 
     /// Nobody waits for a joining member that is absent or too small.

@@ -2,7 +2,6 @@ package dev.rumor.simulation.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -151,9 +150,6 @@ final class HistoryCheck implements SimulationObserver {
         for (int k = 0; k < key.all().size(); k++) {
             KeyWrite replaced = replaced(host, key, key.all().get(k));
             long previous = k == 0 ? 0 : key.all().get(k - 1).timestamp();
-            // A late write can be the current value, and then follows the deletion that has replaced it.
-            boolean isCurrent =
-                    replaced != null && replaced.has(key.all().getLast().version());
             // Values are unique, so only a deletion can repeat the write before it.
             boolean isRepeat = replaced != null
                     && replaced.isDeletion()
@@ -161,21 +157,7 @@ final class HistoryCheck implements SimulationObserver {
                     && key.all().get(k - 1).value() == OldValue.None.DELETED
                     && key.all().stream().anyMatch(each -> each.omits(replaced.version.timestamp()));
             Violation.unless(
-                    replaced == null
-                            || isRepeat
-                            || replaced.version.timestamp() <= previous
-                            || key.gapBefore(k) > 0
-                            || simulation
-                                    .exemptions()
-                                    .excuse(
-                                            Exemption.OLDER_RELEASE,
-                                            isCurrent
-                                                    && host.replica()
-                                                                    .map()
-                                                                    .deletions()
-                                                                    .horizon()
-                                                                    .any()
-                                                            > 0),
+                    replaced == null || isRepeat || replaced.version.timestamp() <= previous || key.gapBefore(k) > 0,
                     "the history of %s lacks the replaced write %s, and states no gap: %s",
                     host,
                     replaced,

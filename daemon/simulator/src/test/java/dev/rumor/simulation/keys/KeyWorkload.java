@@ -52,11 +52,11 @@ public final class KeyWorkload {
         writers = new KeyWriters(simulation, player, random.split(), keys);
         KeyHistory history = new KeyHistory(simulation, false);
         Holders holders = new Holders(simulation, history);
-        Strangers strangers = new Strangers(simulation, history, holders);
+        Strangers strangers = new Strangers();
         Lifetimes lifetimes = new Lifetimes(simulation, history, holders, strangers);
         readiness = new ReadinessChecker(simulation);
         reappearance = new ReappearanceChecker(simulation, history);
-        lostWrites = new LostWriteCheck(simulation, history, holders, lifetimes, strangers);
+        lostWrites = new LostWriteCheck(simulation, history, holders, lifetimes);
         convergence = new MapConvergence(
                 simulation, history, lifetimes, lostWrites, isNearLimit ? maxKeys / 2 : TombstoneRetention.KEPT);
         List.of(
@@ -66,7 +66,7 @@ public final class KeyWorkload {
                         lifetimes,
                         readiness,
                         reappearance,
-                        new WaitAllChecker(simulation, history, lifetimes, strangers, holders))
+                        new WaitAllChecker(simulation, history, lifetimes, holders))
                 .forEach(simulation::observe);
         for (int k = 0; k < WATCHERS; k++) {
             watchers.add(new RoamingWatcher(simulation, player, k, holders, random.split(), steps));
@@ -84,9 +84,9 @@ public final class KeyWorkload {
         player.on(Verb.RESTART_ALONE, this::restartAlone);
     }
 
-    /// See [KeyWriters#useNewerFormat].
-    public void useNewerFormat() {
-        writers.useNewerFormat();
+    /// See [KeyWriters#writeMessages].
+    public void writeMessages() {
+        writers.writeMessages();
     }
 
     public void write(SimulatedHost host) {

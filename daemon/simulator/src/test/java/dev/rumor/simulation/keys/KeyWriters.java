@@ -36,7 +36,7 @@ final class KeyWriters {
     private final int whileUpOfTen;
     private long lastValue;
     private boolean hasCompeted;
-    private boolean usesNewerFormat;
+    private boolean writesMessages;
 
     KeyWriters(Simulation simulation, Player player, SplittableRandom random, int keys) {
         this.player = player;
@@ -47,10 +47,9 @@ final class KeyWriters {
         this.whileUpOfTen = random.nextBoolean() ? 0 : 1 + random.nextInt(3);
     }
 
-    /// Half of the writes on hosts with a newer release than 0.2 get a message, which needs the cluster version
-    /// 0.3.
-    void useNewerFormat() {
-        usesNewerFormat = true;
+    /// Half of the writes get a message, so that the records have both formats.
+    void writeMessages() {
+        writesMessages = true;
     }
 
     void write(SimulatedHost host) {
@@ -85,7 +84,7 @@ final class KeyWriters {
     }
 
     private String randomMessage(SimulatedHost host) {
-        boolean hasMessage = usesNewerFormat && !host.runsRelease02() && random.nextBoolean();
+        boolean hasMessage = writesMessages && random.nextBoolean();
         return Values.option("message", hasMessage ? "m" + lastValue : null);
     }
 
@@ -125,7 +124,7 @@ final class KeyWriters {
 
     /// Returns whether the node has accepted the write.
     private static boolean write(SimulatedHost host, Action action, List<Draft> drafts) {
-        String message = host.runsRelease02() ? "" : action.option("message").orElse("");
+        String message = action.option("message").orElse("");
         return host.write(drafts, Attributes.NONE.withMessage(message), action.has("all") ? Quorum.ALL : Quorum.ONE)
                 >= 0;
     }

@@ -3,7 +3,6 @@ package dev.rumor.simulation.keys;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -11,10 +10,8 @@ import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateEvent;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// Knows which values may have ended without a deletion.
 final class Lifetimes implements SimulationObserver {
@@ -26,12 +23,6 @@ final class Lifetimes implements SimulationObserver {
 
     /// The number of writes in the history when each host last left the cluster.
     private final Map<SimulatedHost, Integer> writesBeforeLeaving = new HashMap<>();
-
-    /// The same for its last new origin with release 0.2.
-    private final Map<SimulatedHost, Integer> writesBeforeOldRejoin = new HashMap<>();
-
-    /// The values that a rejoined host had not written again when it returned to release 0.2.
-    private final Set<KeyWrite> unrepeatedAtDowngrade = new HashSet<>();
 
     /// The latest time that any clock has shown.
     private long latestMillis;
@@ -66,10 +57,7 @@ final class Lifetimes implements SimulationObserver {
     }
 
     private boolean hasLeft(KeyWrite write) {
-        return write.index < writesBeforeLeaving.getOrDefault(write.host, 0)
-                || (write.index < writesBeforeOldRejoin.getOrDefault(write.host, 0)
-                                || unrepeatedAtDowngrade.contains(write))
-                        && simulation.exemptions().allow(Exemption.OLDER_RELEASE);
+        return write.index < writesBeforeLeaving.getOrDefault(write.host, 0);
     }
 
     /// A clone can also repeat a value, and never returns.
@@ -98,31 +86,13 @@ final class Lifetimes implements SimulationObserver {
         latestMillis = Math.max(latestMillis, host.replica().clusterMillis());
     }
 
-    /// Release 0.2 does not remember its former origins, so it loses its values whenever it rejoins.
-    private static boolean endsValues(SimulatedHost host, Effect effect) {
-        return switch (effect) {
-            case Effect.SaveEntry(Removal removal) ->
-                removal.reason() == Removal.Reason.LEFT && removal.origin().equals(host.origin());
-            case Effect.OpenOrigin(Origin origin) ->
-                host.runsRelease02() && !origin.equals(host.disk().origin());
-            default -> false;
-        };
-    }
-
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.OpenOrigin(Origin own) && host.runsRelease02()) {
-                host.replica().map().stream("")
-                        .filter(entry -> entry.writer().name().equals(own.name())
-                                && !entry.writer().equals(own))
-                        .filter(entry -> entry.lifetime().isWhileUp() && history.collects(entry.key()))
-                        .map(history::find)
-                        .forEach(unrepeatedAtDowngrade::add);
-            }
-            if (endsValues(host, effect)) {
-                (effect instanceof Effect.OpenOrigin ? writesBeforeOldRejoin : writesBeforeLeaving)
-                        .put(host, history.all().size());
+            if (effect instanceof Effect.SaveEntry(Removal removal)
+                    && removal.reason() == Removal.Reason.LEFT
+                    && removal.origin().equals(host.origin())) {
+                writesBeforeLeaving.put(host, history.all().size());
             }
         }
     }

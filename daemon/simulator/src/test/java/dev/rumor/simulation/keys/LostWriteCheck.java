@@ -15,11 +15,8 @@ final class LostWriteCheck {
     private final KeyHistory history;
     private final Holders holders;
     private final Lifetimes lifetimes;
-    private final Strangers strangers;
 
-    LostWriteCheck(
-            Simulation simulation, KeyHistory history, Holders holders, Lifetimes lifetimes, Strangers strangers) {
-        this.strangers = strangers;
+    LostWriteCheck(Simulation simulation, KeyHistory history, Holders holders, Lifetimes lifetimes) {
         this.simulation = simulation;
         this.history = history;
         this.holders = holders;
@@ -50,10 +47,7 @@ final class LostWriteCheck {
     }
 
     private boolean needsExplanation(KeyWrite write, KeyWrite current) {
-        return write.isAcknowledged
-                && !holders.isDestroyed(write)
-                && (current == null || current.original != write)
-                && !isUndecidable(write);
+        return write.isAcknowledged && !holders.isDestroyed(write) && (current == null || current.original != write);
     }
 
     private boolean isExplained(KeyWrite write, KeyWrite current, BooleanSupplier rule) {
@@ -61,29 +55,14 @@ final class LostWriteCheck {
     }
 
     private boolean mayReplace(KeyWrite current, KeyWrite write) {
-        return current.isNewerThan(write) ? !undoes(current, write) : hasOutlivedTombstone(current, write);
-    }
-
-    /// After a fork, the number of a write does not show whether a node has applied it. If the node has also removed
-    /// a newer tombstone, it has the same state whether it has missed the write or has applied its deletion.
-    private boolean isUndecidable(KeyWrite write) {
-        return strangers.isForgottenBefore(write, write)
-                && (hasMoved(write) || history.bypassing(write).findAny().isPresent())
-                && simulation.exemptions().allow(Exemption.OLDER_RELEASE);
-    }
-
-    /// A node that had trimmed the record knows it only under its former id.
-    private boolean hasMoved(KeyWrite write) {
-        KeyEntry entry = simulation.host(0).replica().map().get(write.key());
-        return entry != null && write.has(entry.version()) && !entry.version().equals(write.version);
+        return current.isNewerThan(write) && !undoes(current, write);
     }
 
     /// A node repeats a deletion whose record is lost. Such a deletion can win a conflict, which the nodes then report.
-    /// If a fork has lost a write, the value that its client has replaced does not return.
     private void checkAbsent(KeyWrite write) {
         BooleanSupplier isEnded = () -> history.of(write.key()).stream()
                 .anyMatch(other -> !write.isNewerThan(other)
-                        && (lifetimes.canEnd(other) || isUndecidable(other) && replacesKnowingly(other, write))
+                        && lifetimes.canEnd(other)
                         && (other.original != null || write.isReported));
         Violation.unless(
                 isExplained(write, null, isEnded),
@@ -104,29 +83,9 @@ final class LostWriteCheck {
                 current);
     }
 
-    /// A repeated write must not undo a deletion of this value. Before the cluster version 0.5, it lacks the rank of
-    /// the original. A while-up value can then win a reported conflict, or follow a forgotten deletion.
-    private boolean undoes(KeyWrite current, KeyWrite write) {
-        return write.isDeletion()
-                && write.follows(current.original)
-                && !(current.change.lifetime().isWhileUp()
-                        && (hasLostConflict(write) || strangers.isForgottenBefore(write, current))
-                        && simulation.exemptions().allow(Exemption.OLDER_RELEASE));
-    }
-
-    private boolean hasLostConflict(KeyWrite write) {
-        return history.of(write.key()).stream()
-                .anyMatch(other -> other.isReported && (other == write || other.follows(write)));
-    }
-
-    /// Tombstones cannot wait forever for a node that is not a member. If an older write of such a node arrives
-    /// later, nobody knows any more that its key was deleted.
-    private boolean hasOutlivedTombstone(KeyWrite current, KeyWrite write) {
-        return history.of(write.key()).stream()
-                .filter(other -> !write.isNewerThan(other) && lifetimes.canBeAbsent(other))
-                .filter(strangers::precedesRemovedTombstone)
-                .anyMatch(other ->
-                        isUndecidable(current) || strangers.hasWritten(current) && !other.follows(current.original));
+    /// A repeated write must not undo a deletion of this value.
+    private static boolean undoes(KeyWrite current, KeyWrite write) {
+        return write.isDeletion() && write.follows(current.original);
     }
 
     private void checkReported(KeyWrite write, KeyWrite current) {
@@ -141,10 +100,8 @@ final class LostWriteCheck {
                 lastWrites(write));
     }
 
-    /// A node that has removed a tombstone assumes that it has received all older writes. This is wrong only for
-    /// the writes of a node that is not a member.
     private boolean replacesKnowingly(KeyWrite other, KeyWrite write) {
-        return (other.isOfClient() || strangers.hasWritten(write))
+        return other.isOfClient()
                 && other.isNewerThan(write)
                 && (other.disk == write.disk
                         || other.follows(write)

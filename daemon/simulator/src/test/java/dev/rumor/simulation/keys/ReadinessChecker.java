@@ -65,7 +65,6 @@ final class ReadinessChecker implements SimulationObserver {
     @Override
     public void processStarted(SimulatedHost host) {
         Directory directory = directory(host);
-        directory.needsNoMember |= host.runsRelease02();
         directory.idleSince = simulation.now();
         if (host.seeds().isEmpty() || directory.met.isEmpty() && !directory.needsNoMember) {
             directory.isFounder = host.seeds().isEmpty();
@@ -108,7 +107,7 @@ final class ReadinessChecker implements SimulationObserver {
 
     void step() {
         for (SimulatedHost host : simulation.hosts()) {
-            if (host.isUp() && !host.runsRelease02()) {
+            if (host.isUp()) {
                 check(host, directory(host));
             }
         }

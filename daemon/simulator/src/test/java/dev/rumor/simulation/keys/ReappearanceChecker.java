@@ -126,13 +126,7 @@ final class ReappearanceChecker implements SimulationObserver {
                 } else if (before.version().equals(after.version())
                         && (isHiddenWithoutNews(host, after) || hasExpired)) {
                     KeyWrite write = history.find(before);
-                    boolean isNew = disappeared(host).add(write);
-                    if (host.runsRelease02() && !hasExpired) { // it does not save which values it has hidden
-                        if (isNew) {
-                            excused(host.disk()).put(write, Exemption.OLDER_RELEASE);
-                        }
-                        continue;
-                    }
+                    disappeared(host).add(write);
                     excused(host.disk()).remove(write);
                     if (host.wallMillis() < after.lifetime().expiresMillis() || !hasExpired) {
                         unsaved(host).later.add(write);
@@ -171,9 +165,6 @@ final class ReappearanceChecker implements SimulationObserver {
     }
 
     private boolean mayReturn(SimulatedHost host, KeyWrite write) {
-        if (simulation.exemptions().excuse(Exemption.OLDER_RELEASE, host.runsRelease02())) {
-            return true;
-        }
         disappeared(host).remove(write);
         Exemption reason = excused(host.disk()).remove(write);
         return reason != null

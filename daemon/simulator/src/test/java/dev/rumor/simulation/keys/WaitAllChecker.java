@@ -27,33 +27,23 @@ final class WaitAllChecker implements SimulationObserver {
     private final Simulation simulation;
     private final KeyHistory history;
     private final Lifetimes lifetimes;
-    private final Strangers strangers;
     private final Holders holders;
 
     /// With a copied disk, two hosts can answer for one member.
     private final Set<String> copiedNames = new HashSet<>();
-
-    private record Receipt(SimulatedDisk disk, KeyWrite write) {}
-
-    /// Release 0.2 confirms a record before it applies it, and that receipt still counts after an upgrade.
-    private final Set<Receipt> storedByRelease02 = new HashSet<>();
 
     private final Set<Long> requests = new HashSet<>();
 
     /// For each disk, the newest confirmed write of each key.
     private final Map<SimulatedDisk, Map<String, KeyWrite>> promised = new HashMap<>();
 
-    private record Doubt(KeyWrite write, Exemption reason) {}
-
     /// For each disk and key, the last confirmed write that it may lack.
-    private final Map<SimulatedDisk, Map<String, Doubt>> doubts = new HashMap<>();
+    private final Map<SimulatedDisk, Map<String, KeyWrite>> doubts = new HashMap<>();
 
     private final Set<SimulatedDisk> knownDisks = new HashSet<>();
 
-    WaitAllChecker(
-            Simulation simulation, KeyHistory history, Lifetimes lifetimes, Strangers strangers, Holders holders) {
+    WaitAllChecker(Simulation simulation, KeyHistory history, Lifetimes lifetimes, Holders holders) {
         this.holders = holders;
-        this.strangers = strangers;
         this.simulation = simulation;
         this.history = history;
         this.lifetimes = lifetimes;
@@ -64,15 +54,6 @@ final class WaitAllChecker implements SimulationObserver {
     public void processStarted(SimulatedHost host) {
         if (knownDisks.add(host.disk()) && host.disk().origin() != null) {
             copiedNames.add(host.name());
-        }
-    }
-
-    @Override
-    public void processEnded(SimulatedHost host, String reason) {
-        if (host.runsRelease02()) {
-            history.all().stream()
-                    .filter(write -> holders.holds(host, write))
-                    .forEach(write -> storedByRelease02.add(new Receipt(host.disk(), write)));
         }
     }
 
@@ -100,12 +81,8 @@ final class WaitAllChecker implements SimulationObserver {
             if (!isActive || host == write.host) {
                 continue;
             }
-            if (write.host.runsRelease02()
-                    || host.runsRelease02()
-                    || storedByRelease02.contains(new Receipt(host.disk(), write))) {
-                doubts(host).put(write.key(), new Doubt(write, Exemption.OLDER_RELEASE));
-            } else if (isCopy || holders.isDamaged(host, write)) {
-                doubts(host).put(write.key(), new Doubt(write, Exemption.CONFIRMED_VALUE_LOST));
+            if (isCopy || holders.isDamaged(host, write)) {
+                doubts(host).put(write.key(), write);
             } else {
                 promised(host).merge(write.key(), write, (one, other) -> one.isNewerThan(other) ? one : other);
             }
@@ -113,7 +90,7 @@ final class WaitAllChecker implements SimulationObserver {
         }
     }
 
-    private Map<String, Doubt> doubts(SimulatedHost host) {
+    private Map<String, KeyWrite> doubts(SimulatedHost host) {
         return doubts.computeIfAbsent(host.disk(), _ -> new TreeMap<>());
     }
 
@@ -126,7 +103,7 @@ final class WaitAllChecker implements SimulationObserver {
         for (KeyWrite write : List.copyOf(promised(host).values())) {
             if (holders.isDamaged(host, write)) {
                 promised(host).remove(write.key());
-                doubts(host).put(write.key(), new Doubt(write, Exemption.CONFIRMED_VALUE_LOST));
+                doubts(host).put(write.key(), write);
             }
         }
     }
@@ -145,43 +122,25 @@ final class WaitAllChecker implements SimulationObserver {
         }
     }
 
-    /// The member had the confirmed write, and has removed its tombstone before an older write arrived: that of a
-    /// stranger, or one that another copy of its directory has bypassed.
-    private boolean hasOutlivedTombstone(SimulatedHost host, KeyWrite current, KeyWrite write) {
-        boolean isBypassed = strangers.isForgottenBefore(current, current)
-                && history.bypassing(current).findAny().isPresent()
-                && simulation.exemptions().allow(Exemption.OLDER_RELEASE);
-        return (strangers.hasWritten(current) || isBypassed)
-                && history.of(write.key()).stream()
-                        .anyMatch(other -> !write.isNewerThan(other)
-                                && lifetimes.canBeAbsent(other)
-                                && other.version.timestamp()
-                                        <= host.replica()
-                                                .map()
-                                                .deletions()
-                                                .horizon()
-                                                .any());
-    }
-
-    private boolean isCurrent(SimulatedHost host, KeyEntry entry, KeyWrite write) {
+    private boolean isCurrent(KeyEntry entry, KeyWrite write) {
         return entry != null && entry.value() != null
-                ? !write.isNewerThan(history.find(entry)) || hasOutlivedTombstone(host, history.find(entry), write)
+                ? !write.isNewerThan(history.find(entry))
                 : history.of(write.key()).stream()
                         .anyMatch(other -> !write.isNewerThan(other) && lifetimes.canBeAbsent(other));
     }
 
     private void check(SimulatedHost host, String key) {
         KeyWrite write = promised(host).get(key);
-        Doubt doubt = doubts(host).get(key);
+        KeyWrite doubt = doubts(host).get(key);
         if (write == null && doubt == null || !host.isUp() || !host.replica().isReady()) {
             return;
         }
         KeyEntry entry = host.replica().map().find(key);
         if (doubt != null) {
-            simulation.exemptions().excuse(doubt.reason, !isCurrent(host, entry, doubt.write));
+            simulation.exemptions().excuse(Exemption.CONFIRMED_VALUE_LOST, !isCurrent(entry, doubt));
         }
         Violation.unless(
-                write == null || simulation.exemptions().accept(() -> isCurrent(host, entry, write)),
+                write == null || simulation.exemptions().accept(() -> isCurrent(entry, write)),
                 "%s was confirmed for all members, but %s is ready and has %s",
                 write,
                 host,

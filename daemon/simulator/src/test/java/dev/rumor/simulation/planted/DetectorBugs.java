@@ -44,8 +44,9 @@ final class DetectorBugs {
                     "members: a node sends its entries instead of offering them",
                     1,
                     "protocol/transfer/EntryExchange.java",
-                    "if (!paths.allowsEntryOffers()) {",
-                    "if (true) {",
+                    "private void offer(List<Link> receivers, List<Entry> entries) {",
+                    "private void offer(List<Link> receivers, List<Entry> entries) { send(receivers, entries); }"
+                            + " private void unused(List<Link> receivers, List<Entry> entries) {",
                     Clusters.scenario("all-restart")),
             new PlantedBug(
                     "detector: a node sends too many heartbeats",

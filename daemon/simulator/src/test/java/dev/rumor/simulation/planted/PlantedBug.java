@@ -280,8 +280,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node accepts peers of an older release after the cluster version has risen",
                     1,
                     "protocol/members/VersionAgreement.java",
-                    "return peer.clusterVersion().isBefore(current)",
-                    "return current.isBefore(ClusterVersion.V0_2)",
+                    "if (!peer.clusterVersion().isBefore(current)) {",
+                    "if (current != null) {",
                     Clusters.scenario("old-release-with-an-empty-disk")),
             new PlantedBug(
                     "a node does not announce on its open links that the cluster version has risen",

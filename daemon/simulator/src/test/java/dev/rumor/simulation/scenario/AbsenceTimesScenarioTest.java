@@ -107,33 +107,31 @@ class AbsenceTimesScenarioTest {
         assertThat(cluster.absences()).isEmpty();
     }
 
-    // --- the times of release 0.3
+    // --- the times of other settings
 
     /// Nodes look for members to remove every five seconds.
     @Test
-    void forgetAfterKeepsItsTime() {
+    void forgetAfterBeginsAfterFifteenSecondsOfSilence() {
         Predicate<SimulatedHost> hasRemoved = host -> host.status().members().size() == 4;
 
-        assertThat(secondsAfterPowerLoss("0.4.0", hasRemoved))
-                .isBetween(75, secondsAfterPowerLoss("0.3.0", hasRemoved) + 5);
+        assertThat(secondsAfterPowerLoss(hasRemoved)).isBetween(75, 80);
     }
 
     /// Simulated nodes hide values after 30 seconds.
     @Test
-    void hideAfterKeepsItsTime() {
+    void hideAfterBeginsWithTheAbsence() {
         Predicate<SimulatedHost> hides = host -> {
             KeyEntry entry = host.replica().map().find("up");
             return entry == null || !entry.isVisible();
         };
 
-        assertThat(secondsAfterPowerLoss("0.4.0", hides)).isBetween(30, secondsAfterPowerLoss("0.3.0", hides) + 2);
+        assertThat(secondsAfterPowerLoss(hides)).isBetween(30, 35);
     }
 
-    private static int secondsAfterPowerLoss(String release, Predicate<SimulatedHost> condition) {
+    private static int secondsAfterPowerLoss(Predicate<SimulatedHost> condition) {
         Simulation simulation = new Simulation(
                 SimulationOptions.of(5, 1).withSettings(settings -> settings.withForgetAfter(false, ofSeconds(60))));
         simulation.useKeys();
-        simulation.hosts().forEach(host -> host.install(release));
         simulation.start();
         simulation.run(ofSeconds(30));
         simulation.host(4).write(List.of(Draft.put("up", new byte[1]).with(Lifetime.WHILE_UP)));

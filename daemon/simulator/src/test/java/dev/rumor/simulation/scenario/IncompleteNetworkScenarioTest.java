@@ -3,7 +3,6 @@ package dev.rumor.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.simulation.Sample;
-import dev.rumor.simulation.detection.Property;
 import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.time.Delay;
@@ -133,27 +132,5 @@ class IncompleteNetworkScenarioTest {
         assertThat(cluster.absencesAmong(cluster.hosts(0, 70))).isEmpty();
         assertThat(cluster.absencesAmong(cluster.hosts(70, 100))).isEmpty();
         cluster.assertNobodyIsAbsent();
-    }
-
-    // --- release 0.3, which shows that the checks find violations
-
-    @Test
-    void aBrokenLinkMakesMembersOfRelease03Flap() {
-        WatchedCluster cluster = WatchedCluster.startedWithRelease03(5);
-
-        cluster.simulation.breakLink(cluster.host(1), cluster.host(2));
-        cluster.runUntilSteady();
-
-        assertThat(cluster.violations).containsKeys(Property.ACCURACY, Property.STABILITY);
-    }
-
-    @Test
-    void aReturningSeedOfRelease03MakesHealthyHostsAbsent() {
-        WatchedCluster cluster = WatchedCluster.startedWithRelease03(100);
-
-        isolateSeedFor22Seconds(cluster);
-
-        assertThat(cluster.violations).containsKeys(Property.ACCURACY, Property.COMPLETENESS);
-        assertThat(cluster.absencesAmong(cluster.hosts(1, 100))).isNotEmpty();
     }
 }

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.simulation.Release02;
 import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.time.Delay;
@@ -66,7 +66,7 @@ class LostRecordsScenarioTest {
     @Test
     void membersReportLostRecordsBeforeTheClusterVersionHasRisen() {
         cluster = new KeyCluster(SimulationOptions.of(3, 1).joining(), ROOMY);
-        cluster.host(1).install(Release02.SOFTWARE);
+        cluster.host(1).install(Simulation.PREVIOUS_SOFTWARE);
         cluster.host(0).start();
         cluster.host(1).start();
         cluster.run(10);
@@ -76,7 +76,7 @@ class LostRecordsScenarioTest {
         cluster.host(2).start();
         cluster.run(10);
 
-        assertThat(cluster.host(0).status().clusterVersion()).isEqualTo(ClusterVersion.V0_2);
+        assertThat(cluster.host(0).status().clusterVersion()).isEqualTo(ClusterVersion.V0_7);
         assertThat(cluster.map(2).hasLostRecords()).isTrue();
     }
 

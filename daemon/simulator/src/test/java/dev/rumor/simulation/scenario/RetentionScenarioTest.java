@@ -91,10 +91,8 @@ class RetentionScenarioTest {
         assertThat(cluster.effects(Effect.Skip.class).isEmpty()).isEqualTo(seconds == 2);
     }
 
-    /// Members state details only from the cluster version 0.3 on.
-    private static TestCluster startedWithDetails(SimulationOptions options) {
+    private static TestCluster started(SimulationOptions options) {
         TestCluster cluster = new TestCluster(options);
-        cluster.simulation.hosts().forEach(host -> host.install("0.3.0"));
         cluster.simulation.start();
         cluster.run(10);
         return cluster;
@@ -110,7 +108,7 @@ class RetentionScenarioTest {
     @CsvSource({"MAJORITY, 3, 2, 72", "REFUSE, 3, 1, 72", "MAJORITY, 5, 3, 2", "REFUSE, 5, 1, 2"})
     void membersThatAreTooSmallDoNotBlockAFullLog(Settings.WhenFull mode, int hosts, int small, int minMembers) {
         SimulationOptions options = options(hosts, 1, 10_000, 50_000, mode);
-        TestCluster cluster = startedWithDetails(options.withSettings(
+        TestCluster cluster = started(options.withSettings(
                 settings -> options.configure().apply(settings).withTree(new Settings.Tree(minMembers, 2))));
         cluster.host(0).broadcast(1, 1);
         cluster.run(10);
@@ -131,7 +129,7 @@ class RetentionScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void aLogThatRefusesStillWaitsForAbsentMembersIfOneIsTooSmall(int absent) {
-        TestCluster cluster = startedWithDetails(options(4, 1, 10_000, 50_000, Settings.WhenFull.REFUSE));
+        TestCluster cluster = started(options(4, 1, 10_000, 50_000, Settings.WhenFull.REFUSE));
         cluster.host(0).broadcast(1, 1);
         cluster.run(10);
         makeTooSmall(cluster, 1);

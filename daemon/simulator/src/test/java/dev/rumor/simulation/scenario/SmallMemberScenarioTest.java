@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Settings.WhenFull;
-import dev.rumor.simulation.Release02;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.disk.SimulatedDisk;
@@ -39,12 +38,7 @@ class SmallMemberScenarioTest {
                         .withForgetAfter(List.of(ephemeral).contains(each.name()), each.forgetAfter()));
         List<String> ignored = List.of("n2", "n3");
         cluster = new KeyCluster(options, new Limits(1_000, 1 << 30, 1 << 20, 1 << 20, 2 << 20, ignored));
-        install("0.5.0");
         small().setKeyLimits(SMALL_HEAP);
-    }
-
-    private void install(String software) {
-        cluster.simulation.hosts().forEach(each -> each.install(software));
     }
 
     private SimulatedHost small() {
@@ -120,7 +114,7 @@ class SmallMemberScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.5.0, MAJORITY", "0.5.0, REFUSE", "0.5.0, TRIM", "0.4.0, MAJORITY"})
+    @CsvSource({"0.8.0, MAJORITY", "0.8.0, REFUSE", "0.8.0, TRIM", "0.7.0, MAJORITY"})
     void aSmallMemberDoesNotStopTheWriters(String softwareOfWriter, WhenFull mode) {
         create(2, mode);
         large().install(softwareOfWriter);
@@ -158,11 +152,9 @@ class SmallMemberScenarioTest {
         assertSmallMemberFollowsAFlood();
     }
 
-    /// At the cluster version 0.2, the member list does not show that a member is too small.
     @Test
     void aSmallMemberKeepsTheLastCopyOfItsOwnWrite() {
         create(2, WhenFull.TRIM);
-        large().install(Release02.SOFTWARE);
         startAndOutgrow();
         cluster.cutOff(SMALL);
         small().setCommitDelay(Delay.constant(Duration.ofHours(1)));
@@ -179,9 +171,8 @@ class SmallMemberScenarioTest {
     }
 
     @Test
-    void aSmallMemberDoesNotRelyOnAnEphemeralMemberOfRelease02() {
+    void aSmallMemberDoesNotRelyOnAnEphemeralMember() {
         create(2, WhenFull.TRIM, "n1");
-        large().install(Release02.SOFTWARE);
         cluster.start().run(10);
         small().setCommitDelay(Delay.constant(Duration.ofHours(1)));
         cluster.write(LARGE, put("last", "copy"));

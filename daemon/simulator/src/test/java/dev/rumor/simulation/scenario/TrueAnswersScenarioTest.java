@@ -464,7 +464,7 @@ class TrueAnswersScenarioTest {
         host(3).stop();
         cluster.run(1);
         assertThat(TestCluster.members(host(1))).hasSize(3);
-        assertThat(host(1).status().clusterVersion()).isEqualTo(ClusterVersion.V0_2);
+        assertThat(host(1).status().clusterVersion()).isEqualTo(ClusterVersion.V0_7);
         restart(1);
         host(0).start();
         cluster.run(150);

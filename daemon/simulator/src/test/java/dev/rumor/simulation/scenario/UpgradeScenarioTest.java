@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.simulation.Release02;
 import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class UpgradeScenarioTest {
 
-    private static final String OLD = Release02.SOFTWARE;
-    private static final String NEW = "0.3.0";
-    private static final String HELD = ClusterVersion.V0_2.asLimitOf(NEW);
+    private static final String OLD = Simulation.PREVIOUS_SOFTWARE;
+    private static final String NEW = Simulation.SOFTWARE;
+    private static final String HELD = ClusterVersion.V0_7.asLimitOf(NEW);
 
     private TestCluster cluster;
 
@@ -76,11 +76,11 @@ class UpgradeScenarioTest {
         start(false, OLD, HELD, NEW);
         assertThat(cluster.host(2).status().heldBackBy()).containsExactly("n1", "n2");
         assertThat(cluster.rejection(writeWithMessage(2, "k")))
-                .startsWith("this request needs the cluster version 0.3, but it is 0.2: upgrade n1, n2 ");
+                .startsWith("this request needs the cluster version 0.8, but it is 0.7: upgrade n1, n2 ");
         restart(0, NEW);
-        assertThat(versions()).containsOnly("0.2");
+        assertThat(versions()).containsOnly("0.7");
         restart(1, NEW);
-        assertThat(versions()).containsOnly("0.3");
+        assertThat(versions()).containsOnly("0.8");
         assertThat(cluster.host(2).status().heldBackBy()).isEmpty();
         writeWithMessage(2, "k");
         assertThat(keys(cluster.host(0))).containsExactly("k");
@@ -92,10 +92,10 @@ class UpgradeScenarioTest {
         cluster.host(2).kill();
         restart(0, NEW);
         restart(1, NEW);
-        assertThat(versions()).containsOnly("0.2");
+        assertThat(versions()).containsOnly("0.7");
         cluster.host(0).evict(cluster.host(2), false);
         cluster.run(30);
-        assertThat(versions()).containsExactly("0.3", "0.3", "0.2");
+        assertThat(versions()).containsExactly("0.8", "0.8", "0.7");
     }
 
     @ParameterizedTest
@@ -115,7 +115,7 @@ class UpgradeScenarioTest {
         cluster.run(120);
         assertThat(keys(cluster.host(2))).containsExactly("new");
         assertThat(warnings())
-                .contains("refused a connection: 'n1' runs Rumor 0.2, but the cluster version is 0.3 on 'n2' and never"
+                .contains("refused a connection: 'n1' runs Rumor 0.7, but the cluster version is 0.8 on 'n2' and never"
                         + " falls; upgrade 'n1'");
 
         restart(0, NEW);
@@ -132,7 +132,7 @@ class UpgradeScenarioTest {
         cluster.host(0).evict(cluster.host(2), true);
         cluster.run(5);
         writeWithMessage(0, "k");
-        assertThat(versions()).containsExactly("0.3", "0.2", "0.2");
+        assertThat(versions()).containsExactly("0.8", "0.7", "0.7");
         cluster.host(1).start();
         cluster.run(60);
         assertThat(keys(cluster.host(1))).containsExactly("k");
@@ -150,12 +150,12 @@ class UpgradeScenarioTest {
         writeWithMessage(0, "new");
         cluster.host(3).start();
         cluster.run(30);
-        assertThat(versions()).containsExactly("0.3", "0.3", "0.2", "0.2");
+        assertThat(versions()).containsExactly("0.8", "0.8", "0.7", "0.7");
         assertThat(TestCluster.members(cluster.host(2))).contains("n4");
 
         cluster.simulation.healPartition();
         cluster.run(180);
-        assertThat(versions()).containsExactly("0.3", "0.3", "0.3", "0.2");
+        assertThat(versions()).containsExactly("0.8", "0.8", "0.8", "0.7");
         assertThat(List.of(0, 1, 2))
                 .allSatisfy(host -> assertThat(keys(cluster.host(host))).containsExactly("new"));
         assertThat(cluster.host(3).connections()).noneMatch(cluster.host(3)::isAccepted);
@@ -172,7 +172,7 @@ class UpgradeScenarioTest {
         cluster.host(0).start();
         cluster.run(30);
         cluster.awaitConvergence();
-        assertThat(versions()).containsOnly("0.2");
+        assertThat(versions()).containsOnly("0.7");
     }
 
     @Test
@@ -195,14 +195,14 @@ class UpgradeScenarioTest {
         cluster.simulation.partition((from, to) -> from != 2 && to != 2, "n3 cut off");
         cluster.simulation.start();
         cluster.run(30);
-        assertThat(versions()).containsOnly("0.2");
+        assertThat(versions()).containsOnly("0.7");
         writeWithMessage(2, "k");
         cluster.simulation.healPartition();
         cluster.run(60);
-        assertThat(versions()).containsExactly("0.2", "0.2", "0.3");
+        assertThat(versions()).containsExactly("0.7", "0.7", "0.8");
         assertThat(TestCluster.members(cluster.host(1))).containsExactly("n1", "n2");
         assertThat(warnings())
-                .anyMatch(each -> each.contains("0.3 on 'n3' and never falls, but it is 0.2 on 'n2': upgrade n1 "));
+                .anyMatch(each -> each.contains("0.8 on 'n3' and never falls, but it is 0.7 on 'n2': upgrade n1 "));
 
         restart(0, NEW);
         cluster.awaitConvergence();

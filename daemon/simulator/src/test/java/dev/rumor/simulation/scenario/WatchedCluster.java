@@ -11,10 +11,8 @@ import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.detection.DetectorChecker;
-import dev.rumor.simulation.detection.Property;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,14 +27,11 @@ import java.util.function.UnaryOperator;
 final class WatchedCluster {
 
     private static final Duration STEP = Duration.ofMillis(10);
-    private static final int MAX_SECONDS_TO_UPGRADE = 60;
+    private static final int SECONDS_TO_START = 22;
 
     record Absence(String member, String at) {}
 
     final Simulation simulation;
-
-    /// The number of violations in a cluster of release 0.3. In other clusters, the first one fails the test.
-    final Map<Property, Integer> violations = new EnumMap<>(Property.class);
 
     private final DetectorChecker checker;
     private final Set<Absence> absences = new LinkedHashSet<>();
@@ -52,8 +47,7 @@ final class WatchedCluster {
             public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
                 long version = host.node().membersVersion();
                 Long before = versions.put(host, version);
-                // In release 0.3, the end of a link can change a verdict without a new version.
-                if (event instanceof Event.Started || event instanceof Event.Disconnected || before != version) {
+                if (event instanceof Event.Started || before != version) {
                     absentAt.put(host, absentAt(host));
                     absentAt.get(host).forEach(member -> absences.add(new Absence(member, host.name())));
                 }
@@ -75,10 +69,7 @@ final class WatchedCluster {
         WatchedCluster cluster = new WatchedCluster(options);
         prepare.accept(cluster.simulation);
         cluster.simulation.start();
-        for (int seconds = 0; !cluster.checker.isActive(); seconds++) {
-            assertThat(seconds).as("seconds until the checks apply").isLessThan(MAX_SECONDS_TO_UPGRADE);
-            cluster.run(1);
-        }
+        cluster.run(SECONDS_TO_START);
         cluster.absences.clear();
         return cluster;
     }
@@ -87,16 +78,6 @@ final class WatchedCluster {
     static WatchedCluster startedWith(int hosts, UnaryOperator<Settings> configure) {
         WatchedCluster cluster = started(SimulationOptions.of(hosts, 1).withSettings(configure), simulation -> {});
         cluster.checker.reportTo((property, text) -> {});
-        return cluster;
-    }
-
-    static WatchedCluster startedWithRelease03(int hosts) {
-        WatchedCluster cluster = new WatchedCluster(SimulationOptions.of(hosts, 1));
-        cluster.checker.includeOlderReleases();
-        cluster.checker.reportTo((property, text) -> cluster.violations.merge(property, 1, Integer::sum));
-        cluster.simulation.hosts().forEach(host -> host.install("0.3.0"));
-        cluster.simulation.start();
-        cluster.run(25);
         return cluster;
     }
 

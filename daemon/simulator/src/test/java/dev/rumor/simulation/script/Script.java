@@ -121,8 +121,7 @@ public record Script(List<Action> actions) {
                         || named.size() == hosts && Set.copyOf(named).size() == hosts,
                 "a partition must name each host once");
         boolean needsConnections = action.section() == Section.OUTAGES
-                || List.of(Verb.KEYS, Verb.ROLLOUTS, Verb.UPGRADES, Verb.WITHOUT_DETECTOR)
-                        .contains(verb);
+                || List.of(Verb.KEYS, Verb.ROLLOUTS, Verb.UPGRADES).contains(verb);
         require(!needsConnections || !has(Verb.DATAGRAMS), "'%s' does not work with 'datagrams'", verb);
     }
 

@@ -42,7 +42,6 @@ public enum Verb {
     UPGRADES("", SETUP),
     INSTALL("HOST RELEASE", UPGRADES, SETUP),
     /// All hosts run release 0.3, and the checks of the detector still apply.
-    WITHOUT_DETECTOR("", SETUP),
     ROLLOUTS("[users]", SETUP),
     /// The limit of a map without the setting `keys`.
     MAX_STAGED_KEYS("N", ROLLOUTS, SETUP),

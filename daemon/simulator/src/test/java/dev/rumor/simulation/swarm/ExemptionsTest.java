@@ -39,9 +39,9 @@ class ExemptionsTest {
     @Test
     void onlyTheNeededExemptionsCount() {
         exemptions.accept(() -> (exemptions.allow(Exemption.READER_GAP) || exemptions.allow(Exemption.WRONG_CLOCK))
-                && exemptions.allow(Exemption.OLDER_RELEASE));
+                && exemptions.allow(Exemption.SLOW_SKIP));
 
-        assertThat(exemptions.counts()).hasSize(2).containsEntry(Exemption.OLDER_RELEASE, 1L);
+        assertThat(exemptions.counts()).hasSize(2).containsEntry(Exemption.SLOW_SKIP, 1L);
     }
 
     @Test

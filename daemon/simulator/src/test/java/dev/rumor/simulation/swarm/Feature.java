@@ -40,8 +40,8 @@ enum Feature {
     ORIGINALS,
     /// Clients only broadcast records. Without this feature, all clusters with connections have keys.
     KEYLESS,
-    /// All hosts run the same release. Without this feature, all clusters with connections are upgraded from 0.2
-    /// or 0.3.
+    /// All hosts run the same release. Without this feature, all clusters with connections are upgraded from the
+    /// previous release.
     UNIFORM,
     /// Values reach all hosts at once. Without this feature, all clusters have connections and run rollouts.
     UNSTAGED,
@@ -55,9 +55,6 @@ enum Feature {
     SMALL,
     /// Broken links, gateways, slow members and the other [Outages].
     OUTAGES,
-    /// The failure detector. Without this feature, all hosts run release 0.3, and the checks of the detector still
-    /// apply, so that many seeds fail.
-    DETECTOR,
     /// All faults of hosts, disks and connections. Delays and lost messages remain.
     FAULTS(Fault.values());
 

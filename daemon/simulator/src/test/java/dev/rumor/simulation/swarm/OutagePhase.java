@@ -1,5 +1,6 @@
 package dev.rumor.simulation.swarm;
 
+import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.detection.DetectorChecker;
 import dev.rumor.simulation.invariant.Violation;
@@ -26,7 +27,7 @@ final class OutagePhase {
     /// Longer than a period in which the checker measures the cost.
     private static final Duration IDLE = Duration.ofSeconds(18);
 
-    private static final Duration MAX_UPGRADE = Duration.ofSeconds(80);
+    private static final Duration MAX_START = Duration.ofSeconds(80);
 
     /// The time to settle starts again with each link that a tree finds, and with each removal.
     private static final Duration MAX_SETTLE = Duration.ofMinutes(20);
@@ -43,12 +44,12 @@ final class OutagePhase {
         this.checker = checker;
         player.on(Verb.AWAIT_DETECTOR, action -> {
             simulation.changeNetwork(NetworkConditions.GOOD.withDelay(action.delay(0)));
-            await(checker::isActive, MAX_UPGRADE, "the cluster version 0.4");
+            await(this::allKnowLiveness, MAX_START, "a verdict about each member");
         });
         player.on(Verb.STEADY, this::checkSteadyState);
     }
 
-    void choose(SplittableRandom random, Outages outages, boolean checksRoutes) {
+    void choose(SplittableRandom random, Outages outages) {
         int hosts = simulation.hosts().size();
         Duration maxDelay = Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 5 : 95));
         player.perform(Verb.AWAIT_DETECTOR, Delay.uniform(Duration.ZERO, maxDelay));
@@ -58,8 +59,7 @@ final class OutagePhase {
             player.perform(Verb.WAIT, Duration.ofMillis(random.nextInt(MAX_STEP_MILLIS)));
         }
         if (random.nextBoolean()) {
-            player.perform(
-                    Verb.STEADY, Values.option("routes", checksRoutes ? simulation.host(random.nextInt(hosts)) : null));
+            player.perform(Verb.STEADY, Values.option("routes", simulation.host(random.nextInt(hosts))));
         } else {
             player.perform(Verb.WAIT, UNSTEADY);
         }
@@ -68,16 +68,20 @@ final class OutagePhase {
     private void checkSteadyState(Action action) {
         network.makeConstant();
         simulation.run(UNSTEADY);
-        if (checker.isUpgraded()) {
-            await(() -> checker.hasCheckedIdleCluster(IDLE), MAX_SETTLE, "a steady state");
-            action.option("routes")
-                    .map(Values::host)
-                    .ifPresent(writer -> RouteCheck.run(
-                            simulation,
-                            simulation.host(writer),
-                            network.isComplete(),
-                            player.script().has(Verb.CORRUPT)));
-        }
+        await(() -> checker.hasCheckedIdleCluster(IDLE), MAX_SETTLE, "a steady state");
+        action.option("routes")
+                .map(Values::host)
+                .ifPresent(writer -> RouteCheck.run(
+                        simulation,
+                        simulation.host(writer),
+                        network.isComplete(),
+                        player.script().has(Verb.CORRUPT)));
+    }
+
+    private boolean allKnowLiveness() {
+        return simulation.hosts().stream()
+                .filter(SimulatedHost::isUp)
+                .allMatch(host -> host.node().isLivenessKnown());
     }
 
     private void await(BooleanSupplier condition, Duration limit, String goal) {

@@ -2,6 +2,10 @@ package dev.rumor.simulation.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.script.Script;
 import java.io.IOException;
@@ -52,13 +56,22 @@ class ReplayTest {
         assertThat(replayed).isNotEmpty().isEqualTo(recorded);
     }
 
-    /// Release 0.3 considers a member absent although a path through a third one exists.
+    /// Fails when a node finds that a member is reachable only through a third one.
+    private static ScenarioRun withoutDetours(Script script) {
+        SimulationObserver check = new SimulationObserver() {
+            @Override
+            public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+                Violation.unless(host.node().connectivity().brokenLinks().isEmpty(), "detour: %s knows one", host);
+            }
+        };
+        return new ScenarioRun(script, _ -> List.of(check));
+    }
+
     @Test
-    void aRealFailureKeepsOnlyItsCause() {
+    void aFailureKeepsOnlyItsCause() {
         Script script = Script.parse("""
             hosts 4
             security
-            without-detector
             [faults]
             wait 10s
             broadcast n2 1 100 all
@@ -67,14 +80,15 @@ class ReplayTest {
             wait 60s
             """);
 
-        String text = Reproduction.shrink(new ScenarioRun(script, _ -> List.of()), () -> false)
+        String text = Reproduction.shrink(
+                        withoutDetours(script), each -> Reproduction.failure(withoutDetours(each)), () -> false)
                 .orElseThrow();
 
         assertThat(text)
-                .startsWith("# accuracy: ")
+                .startsWith("# detour:  ")
                 .contains("hosts 3", "break-link n1 n3")
                 .doesNotContain("security", "broadcast", "clock");
-        assertThat(Reproduction.failure(Script.parse(text))).containsInstanceOf(Violation.class);
+        assertThat(Reproduction.failure(withoutDetours(Script.parse(text)))).containsInstanceOf(Violation.class);
     }
 
     @Test

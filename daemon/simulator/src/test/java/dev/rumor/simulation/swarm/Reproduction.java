@@ -6,6 +6,7 @@ import dev.rumor.simulation.script.Shrinker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -53,13 +54,19 @@ final class Reproduction {
 
     /// Returns the content of the file, or nothing if the run succeeds.
     static Optional<String> shrink(ScenarioRun run, BooleanSupplier shouldStop) {
+        return shrink(run, Reproduction::failure, shouldStop);
+    }
+
+    /// @param replay runs a shorter script, and returns its failure
+    static Optional<String> shrink(
+            ScenarioRun run, Function<Script, Optional<Throwable>> replay, BooleanSupplier shouldStop) {
         return failure(run).map(cause -> {
             Predicate<Script> fails =
-                    script -> failure(script).map(Reproduction::kind).equals(Optional.of(kind(cause)));
+                    script -> replay.apply(script).map(Reproduction::kind).equals(Optional.of(kind(cause)));
             Script shortest = Shrinker.shrink(run.script(), fails, shouldStop);
             return "# %s\n# %d of %d timings had this failure.\n%s"
                     .formatted(
-                            Swarm.describe(failure(shortest).orElse(cause)),
+                            Swarm.describe(replay.apply(shortest).orElse(cause)),
                             timings(shortest).filter(fails).count(),
                             TIMINGS,
                             shortest);

@@ -184,8 +184,7 @@ record Scenario(
 
     /// Whether operators run rollouts. In half of these scenarios, other clients write keys too.
     boolean hasRollouts() {
-        return without.contains(Feature.UNSTAGED)
-                || usesConnections && seed % 16 == 4 && hasDetector() && !hasUpgrades();
+        return without.contains(Feature.UNSTAGED) || usesConnections && seed % 16 == 4 && !hasUpgrades();
     }
 
     /// Whether a second cluster with users of keys follows, in which only ordinary events occur.
@@ -195,14 +194,13 @@ record Scenario(
 
     /// Whether the rollouts among the faults know their users. In the other scenarios, all members count.
     boolean knowsUsers() {
-        return hasDeployments() && seed % 5 % 2 == 0 && hasDetector() && !hasUpgrades();
+        return hasDeployments() && seed % 5 % 2 == 0 && !hasUpgrades();
     }
 
     /// Whether a second cluster with services follows, in which only one host has faults.
     boolean hasServices() {
         return usesConnections
                 && seed % 16 == 1
-                && hasDetector()
                 && !without.contains(Feature.SERVICES)
                 && !without.contains(Feature.FAULTS);
     }
@@ -213,11 +211,7 @@ record Scenario(
 
     /// Whether the hosts run different releases, see [Upgrades].
     boolean hasUpgrades() {
-        return usesConnections && (seed % 10 == 7 || without.contains(Feature.UNIFORM)) && hasDetector();
-    }
-
-    boolean hasDetector() {
-        return !without.contains(Feature.DETECTOR);
+        return usesConnections && (seed % 10 == 7 || without.contains(Feature.UNIFORM));
     }
 
     /// Whether the scenario ends with an [OutagePhase].
@@ -308,7 +302,6 @@ record Scenario(
         player.proposeIf(hasRollouts(), Verb.ROLLOUTS, Values.flag("users", knowsUsers()));
         player.proposeIf(hasRollouts() && faults.containsKey(Fault.KILL), Verb.STAGING_CRASHES);
         player.proposeIf(hasUpgrades(), Verb.UPGRADES);
-        player.proposeIf(usesConnections && !hasDetector(), Verb.WITHOUT_DETECTOR);
         player.proposeIf(hasServices(), Verb.SERVICES);
         player.proposeIf(hasDeployments(), Verb.DEPLOYMENTS);
     }

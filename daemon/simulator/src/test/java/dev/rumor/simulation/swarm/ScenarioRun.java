@@ -122,7 +122,7 @@ final class ScenarioRun {
         if (upgrades != null) {
             simulation.observe(upgrades);
             if (keys != null) {
-                keys.useNewerFormat();
+                keys.writeMessages();
             }
         }
         this.statusRequests =
@@ -138,10 +138,6 @@ final class ScenarioRun {
         player.on(Verb.WAIT, action -> simulation.run(action.time(0)));
         player.on(Verb.CLOCK, action -> setClockOffset(simulation.host(action.host(0)), action.time(1)));
         player.on(Verb.POLL, _ -> poll());
-    }
-
-    DetectorChecker detectorChecker() {
-        return detectorChecker;
     }
 
     /// The settings, and the actions up to the end or the failure of this run.
@@ -237,7 +233,7 @@ final class ScenarioRun {
         OutagePhase phase = new OutagePhase(simulation, player, network, detectorChecker);
         player.play(Section.OUTAGES, () -> {
             if (scenario.hasOutages()) {
-                phase.choose(outageRandom, outages, scenario.hasDetector());
+                phase.choose(outageRandom, outages);
             }
         });
         if (script().actions().stream().anyMatch(each -> each.section() == Section.OUTAGES)) {

@@ -3,10 +3,8 @@ package dev.rumor.simulation.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.simulation.Sample;
-import dev.rumor.simulation.detection.Property;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,26 +58,5 @@ class SwarmIT {
     void moreSeedsGiveTheSameSimulationOnEveryJvm() throws IOException, InterruptedException {
         assertThat(new TraceComparison(1, Sample.orFull(2, 13), Set.of()).withThisBuild())
                 .isEmpty();
-    }
-
-    @Test
-    void theChecksOfTheDetectorFindViolationsInRelease03() {
-        Set<Property> expected = EnumSet.of(Property.ACCURACY, Property.COMPLETENESS, Property.STABILITY);
-        Set<Property> inMesh = EnumSet.noneOf(Property.class);
-        Set<Property> inTree = EnumSet.noneOf(Property.class);
-
-        for (long seed = 1; seed <= 110; seed++) {
-            Scenario scenario = Scenario.of(seed, Set.of(Feature.DETECTOR, Feature.DATAGRAMS));
-            Set<Property> violated = scenario.hosts() > scenario.tree().minMembers() ? inTree : inMesh;
-            if (Sample.IS_ON && violated.containsAll(expected)) {
-                continue;
-            }
-            ScenarioRun run = new ScenarioRun(scenario);
-            run.detectorChecker().reportTo((property, text) -> violated.add(property));
-            run.run();
-        }
-
-        assertThat(inMesh).containsAll(expected);
-        assertThat(inTree).containsAll(expected);
     }
 }

@@ -2,6 +2,7 @@ package dev.rumor.simulation.swarm;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -12,14 +13,16 @@ import dev.rumor.simulation.script.Player;
 import dev.rumor.simulation.script.Values;
 import dev.rumor.simulation.script.Verb;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /// An operator who upgrades hosts from the previous release while faults occur. The operator also holds the
 /// cluster version back, and returns to the old release, even if it is too late for this.
 ///
-/// A host must never use a version that its software does not allow. At the end, all hosts must have the new
-/// cluster version.
+/// A host must never use a version that its software does not allow, accept a peer whose release lacks its version, or
+/// send records before it has stated its version. At the end, all hosts must have the new cluster version.
 final class Upgrades implements SimulationObserver {
 
     static final String CURRENT = Simulation.SOFTWARE;
@@ -33,6 +36,14 @@ final class Upgrades implements SimulationObserver {
 
     /// One of this number of steps installs a release.
     private final int stepsPerChange;
+
+    private record Connection(SimulatedHost host, long link) {}
+
+    /// The version of each process, at the current effect.
+    private final Map<SimulatedHost, ClusterVersion> versions = new HashMap<>();
+
+    private final Map<Connection, ClusterVersion> statedVersions = new HashMap<>();
+    private final Map<Connection, ClusterVersion> peerReleases = new HashMap<>();
 
     private int next;
 
@@ -89,18 +100,45 @@ final class Upgrades implements SimulationObserver {
 
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        if (event instanceof Event.Started started) {
+            versions.put(host, started.clusterVersion());
+        } else if (event instanceof Event.Received(long link, Message.Hello hello)) {
+            peerReleases.put(new Connection(host, link), ClusterVersion.supportedBy(hello.software()));
+        }
         for (Effect effect : effects) {
-            if (effect instanceof Effect.SaveClusterVersion(ClusterVersion version)) {
-                String software = host.settings().software();
-                Violation.unless(
-                        !ClusterVersion.allowedBy(software).isBefore(version)
-                                && host.disk().clusterVersion().isBefore(version),
-                        "%s runs %s, but changes its cluster version to %s",
-                        host,
-                        software,
-                        version);
+            switch (effect) {
+                case Effect.SaveClusterVersion(ClusterVersion version) -> raised(host, version);
+                case Effect.Send(List<Long> links, Message.Hello hello) ->
+                    links.forEach(link -> statedVersions.put(new Connection(host, link), hello.clusterVersion()));
+                case Effect.Accept accept -> check(peerReleases, host, accept.link(), "accepts a peer of release");
+                case Effect.SendRuns runs ->
+                    runs.links().forEach(link -> check(statedVersions, host, link, "sends records after stating"));
+                default -> {}
             }
         }
+    }
+
+    private void raised(SimulatedHost host, ClusterVersion version) {
+        String software = host.settings().software();
+        Violation.unless(
+                !ClusterVersion.allowedBy(software).isBefore(version)
+                        && host.disk().clusterVersion().isBefore(version),
+                "%s runs %s, but changes its cluster version to %s",
+                host,
+                software,
+                version);
+        versions.put(host, version);
+    }
+
+    private void check(Map<Connection, ClusterVersion> byConnection, SimulatedHost host, long link, String action) {
+        ClusterVersion found = byConnection.get(new Connection(host, link));
+        Violation.unless(
+                !found.isBefore(versions.get(host)),
+                "%s has the cluster version %s, but %s %s",
+                host,
+                versions.get(host),
+                action,
+                found);
     }
 
     void finish() {

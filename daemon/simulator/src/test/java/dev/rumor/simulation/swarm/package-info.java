@@ -7,7 +7,7 @@
 ///
 /// | Feature | Clusters | In every cluster |
 /// |---|---|---|
-/// | upgrades from models of earlier releases | one in ten | `--without uniform` |
+/// | rolling upgrades from the previous release | one in ten | `--without uniform` |
 /// | a tree of 10 to 18 hosts | about one in eight | `--without mesh` |
 /// | rollouts | one in sixteen | `--rollouts` |
 ///
@@ -28,7 +28,7 @@
 /// | the fault of one host stays there | `ContainmentChecker` |
 ///
 /// After its other checks, each scenario injects up to six outages, such as broken links, NAT and power loss.
-/// `--without outages` omits them, and with `--without detector`, `DetectorChecker` must fail.
+/// `--without outages` omits them.
 ///
 /// Some seeds add a second cluster on a good network: one in sixteen a `SickHostRun`, and those with rollouts a
 /// `DeploymentRun`, which `--without users` omits. Their programs, health checks, catalogue and answers about users are
