@@ -63,6 +63,7 @@ class UplinksTest {
     private void endFleetStart(Paths paths) {
         ScriptedCluster complete = new ScriptedCluster(false);
         complete.receive(hears(NEIGHBOUR, SELF, DISTANT), hears(DISTANT, NEIGHBOUR));
+        complete.run(Duration.ofMillis(100));
         paths.use(complete.detector);
         uplinks.update(false);
     }
