@@ -4,7 +4,6 @@ import dev.rumor.client.DeployPlan;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.host.Callback;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.RolloutKeys;
@@ -99,7 +98,6 @@ record FailedRollouts(NodeRequests parts) {
                     .rollouts()
                     .submit(
                             engine -> engine.note(id, ClientAction.Kind.CORRECT, by),
-                            ClusterVersion.V0_3,
                             Callback.of(
                                     _ -> {},
                                     failure -> parts.log()

@@ -15,7 +15,6 @@ import dev.rumor.client.wire.Labels;
 import dev.rumor.host.Callback;
 import dev.rumor.keys.history.Authorship;
 import dev.rumor.keys.replica.MemberEntries.Known;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.rollouts.RolloutMonitor;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -251,9 +250,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
             }
             answer.succeeded(report);
         });
-        parts.keys()
-                .rollouts()
-                .submit(request, ClusterVersion.V0_3, Callback.of(_ -> followUp.accept(reply), answer::failed));
+        parts.keys().rollouts().submit(request, Callback.of(_ -> followUp.accept(reply), answer::failed));
     }
 
     /// The action has taken effect, so the request succeeds even if the node cannot store the note.
@@ -271,7 +268,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                                 failure.getMessage());
                 reply.run();
             });
-            parts.keys().rollouts().submit(engine -> engine.note(id, kind, by), ClusterVersion.V0_3, done);
+            parts.keys().rollouts().submit(engine -> engine.note(id, kind, by), done);
         };
     }
 

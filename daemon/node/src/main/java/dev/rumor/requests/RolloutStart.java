@@ -15,7 +15,6 @@ import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.keys.replica.RolloutAccess;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.rollouts.DeployQueue;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -65,16 +64,13 @@ final class RolloutStart {
         this.skipsSyntax = Checks.parse(() -> KeyPattern.anyOf(plan.uncheckedSyntax()));
     }
 
-    /// Starts a plain rollout, which uses only the changes, the stages and the services of the plan.
+    /// Starts a plain rollout, which uses only [DeployPlan#rollout].
     void start(Answer<RolloutReport> answer) {
         Rights rights = rights();
         check(change -> rights.changeDenial(change.key(), change.expected().isPresent()));
-        requests.whenReady(answer, () -> {
-            if (!plan.rollout().services().isEmpty()) {
-                requireVersion("a rollout with services");
-            }
-            prepare(plan.changes(), null, answer, request -> submit(request, answer, answer::succeeded));
-        });
+        requests.whenReady(
+                answer,
+                () -> prepare(plan.changes(), null, answer, request -> submit(request, answer, answer::succeeded)));
     }
 
     void deploy(boolean isDryRun, Answer<DeployResult> answer) {
@@ -83,7 +79,6 @@ final class RolloutStart {
         check(change -> denial.apply(change.key()));
         plan.prune().ifPresent(prune -> Checks.allow(denial.apply(prune.prefix())));
         requests.whenReady(answer, () -> {
-            requireVersion("a deployment");
             requests.requireContact("a deployment");
             if (isDryRun) {
                 compare(true, answer);
@@ -183,13 +178,6 @@ final class RolloutStart {
                 .allMatch(each -> rights().deployDenial(each.key()).isEmpty());
     }
 
-    private void requireVersion(String feature) {
-        Checks.findVersionProblem(parts.node().view().status(), ClusterVersion.V0_4, feature)
-                .ifPresent(problem -> {
-                    throw problem;
-                });
-    }
-
     /// A key that is unchanged now would get another value after the deployment has succeeded.
     private void refuseDuringRollout(DeployDiff diff) {
         for (RolloutProgress other : rollouts.list()) {
@@ -280,10 +268,8 @@ final class RolloutStart {
 
     private void submit(RolloutRequest request, Answer<?> answer, Consumer<RolloutReport> succeed) {
         String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), ID_DIGITS);
-        boolean isPlain = request.deployment() == null && request.services().isEmpty();
         rollouts.submit(
                 engine -> engine.start(id, request),
-                isPlain ? ClusterVersion.V0_3 : ClusterVersion.V0_4,
                 answer.then(written -> succeed.accept(requests.report(requests.stored(id)))));
     }
 }

@@ -85,8 +85,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         CheckGates checks = new CheckGates(name, results, keys.map());
         OpenQuestions questions = new OpenQuestions(queries, loop);
         DeployQueue deployQueue = new DeployQueue(queries, questions, keys, loop);
-        KeyUsers users =
-                new KeyUsers(queries, localUsers, keys.watchers()::shown, questions, keys.rollouts()::supportsWaves);
+        KeyUsers users = new KeyUsers(queries, localUsers, keys.watchers()::shown, questions);
         parts = new Parts(
                 keys.rollouts(),
                 services.catalog(),

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -34,20 +33,12 @@ public final class KeyUsers {
     private final OpenQuestions questions;
     private final QuestionBudget<ClientsQuestion, KeyUsage> budget = new QuestionBudget<>(System::nanoTime);
 
-    /// @param supportsWaves see [dev.rumor.state.rollout.Waves#areSupported]
-    public KeyUsers(
-            MemberQueries queries,
-            LocalUsers local,
-            Supplier<ShownKeys> shown,
-            OpenQuestions questions,
-            BooleanSupplier supportsWaves) {
+    public KeyUsers(MemberQueries queries, LocalUsers local, Supplier<ShownKeys> shown, OpenQuestions questions) {
         this.queries = queries;
         this.questions = questions;
         questions.serve(
                 Topic.USES,
-                content -> UsageCodec.decodeKeys(content)
-                        .map(keys -> local.answer(keys, supportsWaves.getAsBoolean()))
-                        .map(UsageCodec::encodeUses));
+                content -> UsageCodec.decodeKeys(content).map(local::answer).map(UsageCodec::encodeUses));
         questions.serve(
                 Topic.CLIENTS,
                 content -> UsageCodec.decodeQuestion(content)

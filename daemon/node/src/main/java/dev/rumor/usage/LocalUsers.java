@@ -129,18 +129,14 @@ public final class LocalUsers {
     /// The strongest use of each key, for the plan of a rollout.
     ///
     /// Each job whose sources contain a key is a user.
-    ///
-    /// @param supportsWaves without waves, a canary must be a member whose current files need the key
-    List<Use> answer(List<String> keys, boolean supportsWaves) {
+    List<Use> answer(List<String> keys) {
         List<CommandUse> current = commands.get();
-        List<CommandUse> stopped = supportsWaves ? stopped() : List.of();
+        List<CommandUse> stopped = stopped();
         Map<String, Use> uses = uses(keys, current, stopped);
-        if (supportsWaves) {
-            boolean mayReturn = System.nanoTime() - startNanos < RECONNECT_TIME.toNanos();
-            UnaryOperator<Use> withStoppedJob = other -> other.isUser() ? other : Use.STOPPED;
-            addJobs(uses, keys, jobs(current), Use::withPossibleJob);
-            addJobs(uses, keys, stopped, mayReturn ? Use::withPossibleJob : withStoppedJob);
-        }
+        boolean mayReturn = System.nanoTime() - startNanos < RECONNECT_TIME.toNanos();
+        UnaryOperator<Use> withStoppedJob = other -> other.isUser() ? other : Use.STOPPED;
+        addJobs(uses, keys, jobs(current), Use::withPossibleJob);
+        addJobs(uses, keys, stopped, mayReturn ? Use::withPossibleJob : withStoppedJob);
         return keys.stream().map(uses::get).toList();
     }
 

@@ -65,8 +65,7 @@ class DeployRequestsTest {
         node = NODES.start("first");
         second = NODES.start("second", node);
         for (Rumor each : List.of(node, second)) {
-            until(() -> TestNodes.seesCompleteCluster(each, 2)
-                    && each.versions().cluster().equals("0.7"));
+            until(() -> TestNodes.seesCompleteCluster(each, 2));
             openGate(Address.parse(TestNodes.address(each)));
         }
         client = RumorClient.connect(Address.parse(TestNodes.address(node)), OPTIONS, ClientIdentity.INSPECTING);
@@ -400,24 +399,11 @@ class DeployRequestsTest {
     }
 
     @Test
-    void aDeploymentNeedsTheNewClusterVersion() throws IOException {
-        DeployPlan plan = quick(set("k", "new"));
-        Rollouts held = session(NODES.start("held", Map.of("max-cluster-version", "0.3")), "admin")
-                .rollouts();
-        List.of(
-                        held.deploy(plan, ""),
-                        held.plan(plan, ""),
-                        held.start(plan.rollout().services(List.of("web")), ""))
-                .forEach(each -> assertFails(each, ErrorCode.NEEDS_UPGRADE, "upgrade held"));
-
+    void aLoneNodeDeploys() throws IOException {
         Rumor alone = NODES.start("alone");
-        alone.planDeployment(plan).join();
-        assertThat(alone.versions().cluster()).isEqualTo("0.2");
-        assertThat(alone.awaitRolloutReport(id(alone.deploy(plan).join()))
-                        .join()
-                        .hasSucceeded())
-                .isTrue();
-        assertThat(alone.versions().cluster()).isEqualTo("0.4");
+        String id = id(alone.deploy(quick(set("k", "new"))).join());
+
+        assertThat(alone.awaitRolloutReport(id).join().hasSucceeded()).isTrue();
     }
 
     @Test
@@ -470,8 +456,7 @@ class DeployRequestsTest {
     void onlyTheRightToSetCanLeaveOutAnotherServiceThatReads() throws IOException {
         Rumor exporter = NODES.start("exporter");
         Rumor web = NODES.start("web", exporter);
-        until(() -> Stream.of(exporter, web)
-                .allMatch(each -> each.versions().cluster().equals("0.7")));
+        until(() -> Stream.of(exporter, web).allMatch(each -> TestNodes.seesCompleteCluster(each, 2)));
         CheckDefinition check = CheckDefinition.ttl(Duration.ofMinutes(1));
         exporter.register(ServiceDefinition.of("exporter", 80).withCheck(check)).join();
         web.register(ServiceDefinition.of("web", 80).withCheck(check)).join();

@@ -136,14 +136,10 @@ class JobProtocolTest {
     }
 
     private Rumor join(String name) throws IOException {
-        return awaitVersion(nodes.start(name, node), "0.7");
-    }
-
-    private Rumor awaitVersion(Rumor joined, String version) {
+        Rumor joined = nodes.start(name, node);
         until(() -> nodes.all().stream()
                 .allMatch(
-                        each -> TestNodes.seesCompleteCluster(each, nodes.all().size())
-                                && each.versions().cluster().compareTo(version) >= 0));
+                        each -> TestNodes.seesCompleteCluster(each, nodes.all().size())));
         return joined;
     }
 
@@ -327,30 +323,5 @@ class JobProtocolTest {
         job.succeed();
         assertThat(end(id).hasSucceeded()).isTrue();
         assertThat(end(id).keys(Coverage.TESTED)).containsExactly("a/port");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void inAnOlderClusterTheScopeChoosesTheHostsAndAPlannedKeyStaysCovered(boolean restarts) throws IOException {
-        Rumor older = nodes.start("n2", Map.of("seeds", TestNodes.address(node), "max-cluster-version", "0.5"));
-        Job first = run(awaitVersion(older, "0.5"), "port", "a/");
-        assertThat(client.planDeployment(plan("base/unread"))
-                        .rollout()
-                        .orElseThrow()
-                        .hosts())
-                .isEmpty();
-        Job second = run(node, "port", "b/");
-        String id = deploy("a/port", "b/port");
-        second.scope("other");
-        second.flush();
-        if (restarts) {
-            restart();
-            second.read();
-        }
-        for (Job each : List.of(first, second)) {
-            until(() -> !each.read().isEmpty());
-            each.succeed();
-        }
-        assertThat(end(id).keys(Coverage.TESTED)).containsExactlyInAnyOrder("a/port", "b/port");
     }
 }

@@ -151,7 +151,7 @@ class RolloutClusterTest {
         assertThat(canary.abortRollout(id).join().state()).isEqualTo(State.ABORTED);
         until(() -> returning.isDone() && copy.live.equals(stable));
         assertThat(copy.received)
-                .as("release 0.2 drops an older id without a reset")
+                .as("a watcher drops an older id without a reset")
                 .contains("reset");
         watch.close();
     }

@@ -94,16 +94,11 @@ class RolloutRestartTest {
     }
 
     @Test
-    void aRolloutNeedsTheNewClusterVersion() throws IOException {
+    void aLoneNodeWithoutGatesCompletesARollout() throws IOException {
         RolloutPlan plan = plan(set("k", "new")).stages("all").soak(Duration.ZERO);
-        Rumor held = nodes.start("held", Map.of("max-cluster-version", "0.2"));
-        assertFails(session(held, "admin").rollouts().start(plan, ""), ErrorCode.NEEDS_UPGRADE, "0.3");
-        assertThat(held.rollouts()).isEmpty();
-
         Rumor alone = nodes.start("alone");
         RolloutReport started = alone.startRollout(plan).join();
         assertThat(started.hasGates()).isFalse();
         assertThat(alone.awaitRolloutReport(started.id()).join().state()).isEqualTo(State.COMPLETED);
-        assertThat(alone.versions().cluster()).isEqualTo("0.3");
     }
 }

@@ -101,18 +101,6 @@ class WatcherProtocolTest {
     }
 
     @Test
-    void aRevertHasNoMarkAtClusterVersion02() throws IOException {
-        start(Map.of("max-cluster-version", "0.2"));
-        client.write(List.of(set("a", "old")), Wait.local());
-        client.delete("a");
-
-        client.revert(Revert.ofKey("a"));
-
-        assertThat(client.getStable("a", "", Duration.ZERO).orElseThrow().attributes())
-                .isEqualTo(KeyAttributes.NONE);
-    }
-
-    @Test
     void theMarkDoesNotPreventARevertInAFullMap() throws IOException {
         start(Map.of("max-keys-bytes", "1MiB"));
         client.write(List.of(set("a", "old"), set("filler", "")), Wait.local());

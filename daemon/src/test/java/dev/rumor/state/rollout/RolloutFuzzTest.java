@@ -7,7 +7,6 @@ import dev.rumor.client.RolloutReport;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.fuzz.FuzzTarget;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.requests.RolloutViews;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -104,7 +103,6 @@ class RolloutFuzzTest {
 
     private static RolloutCluster cluster() {
         RolloutCluster cluster = new RolloutCluster("a", "b");
-        cluster.version = ClusterVersion.V0_6;
         for (Host each : cluster.hosts) {
             each.limits = new Limits(10_000, 10 << 20, 1 << 20);
             each.isReading = true;

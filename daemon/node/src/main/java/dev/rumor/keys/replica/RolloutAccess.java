@@ -2,7 +2,6 @@ package dev.rumor.keys.replica;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.host.Callback;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.ReplicaEvent;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -15,7 +14,6 @@ import dev.rumor.state.rollout.RolloutHost;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.state.rollout.UntestableKeyException;
-import dev.rumor.state.rollout.Waves;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -98,11 +96,6 @@ public final class RolloutAccess {
         return engine.findUntestableKey(request);
     }
 
-    /// See [Waves#areSupported].
-    public boolean supportsWaves() {
-        return Waves.areSupported(host.status());
-    }
-
     public StagedValues staged() {
         return engine.staged();
     }
@@ -117,11 +110,8 @@ public final class RolloutAccess {
     }
 
     /// The callback succeeds when the map has applied the record of the request.
-    ///
-    /// @param needed the cluster version that the request needs
-    public void submit(
-            Function<RolloutEngine, Preparation> request, ClusterVersion needed, Callback<Acknowledgement> callback) {
-        writer.append(request.apply(engine), needed, callback);
+    public void submit(Function<RolloutEngine, Preparation> request, Callback<Acknowledgement> callback) {
+        writer.append(request.apply(engine), callback);
         host.setTimer();
     }
 }

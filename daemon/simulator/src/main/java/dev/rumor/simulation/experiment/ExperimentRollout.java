@@ -1,7 +1,6 @@
 package dev.rumor.simulation.experiment;
 
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -77,9 +76,7 @@ public final class ExperimentRollout implements SimulationObserver {
     void awaitReadiness() {
         long deadline = simulation.now() + Experiment.SETTLING_LIMIT.toNanos();
         for (SimulatedHost host : simulation.hosts()) {
-            while (!host.replica().isReady()
-                    || !host.replica().acceptsWrites()
-                    || host.disk().clusterVersion().isBefore(ClusterVersion.V0_3)) {
+            while (!host.replica().isReady() || !host.replica().acceptsWrites()) {
                 Violation.unless(simulation.now() < deadline, "%s does not become ready for a rollout", host);
                 simulation.run(STEP);
             }

@@ -2,7 +2,6 @@ package dev.rumor.simulation.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
@@ -153,9 +152,7 @@ public final class DeploymentRun {
     }
 
     private static boolean isReady(SimulatedHost host) {
-        return host.replica().isReady()
-                && host.replica().acceptsWrites()
-                && !host.disk().clusterVersion().isBefore(ClusterVersion.V0_4);
+        return host.replica().isReady() && host.replica().acceptsWrites();
     }
 
     // --- episodes

@@ -2,7 +2,6 @@ package dev.rumor.simulation.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedGates;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -76,8 +75,7 @@ public final class JobFleet implements SimulatedGates, RolloutChecker.Evidence, 
     private static boolean isReady(SimulatedHost host) {
         return host.isUp()
                 && host.replica().isReady()
-                && host.replica().acceptsWrites()
-                && !host.disk().clusterVersion().isBefore(ClusterVersion.V0_6);
+                && host.replica().acceptsWrites();
     }
 
     /// Uses the default stages.

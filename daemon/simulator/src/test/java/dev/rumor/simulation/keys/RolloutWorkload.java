@@ -1,6 +1,5 @@
 package dev.rumor.simulation.keys;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.RolloutChecker;
@@ -223,7 +222,7 @@ public final class RolloutWorkload {
     }
 
     private boolean asksUsers(SimulatedHost host) {
-        return knowsUsers && host.isUp() && !host.disk().clusterVersion().isBefore(ClusterVersion.V0_4);
+        return knowsUsers && host.isUp();
     }
 
     private RolloutRequest request(Action action) {

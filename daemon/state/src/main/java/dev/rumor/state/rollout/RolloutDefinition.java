@@ -24,15 +24,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a rollout that never changes. Release 0.3 reads and writes the fields up to `tolerated`, so all that
-/// concerns the users follows them.
+/// The part of a rollout that never changes. A definition that release 0.3 has stored ends after `tolerated`.
 ///
 /// @param targets in the order of their stages
 /// @param skipped the stable entries that already had the requested values, by their index in the request. Only the
 ///     status shows them
 /// @param coverage of each item, as known at the start
-/// @param ifUnneeded the coverage of each item if no running job needs it. Empty if a member of the cluster has an
-///     older release than 0.6, see [#usesResults]
+/// @param ifUnneeded the coverage of each item if no running job needs it. Empty in a definition that a cluster has
+///     stored before its version 0.6, see [#usesResults]
 @NullMarked
 record RolloutDefinition(
         String starter,
@@ -152,7 +151,7 @@ record RolloutDefinition(
         return encoder.toBytes();
     }
 
-    /// Release 0.5 ignores this part, and reads a member with a stopped job as an absent one.
+    /// The earlier part has the role of an absent member for one with a stopped job.
     private void encodeJobs(Encoder encoder) {
         BitSet stopped = new BitSet();
         IntStream.range(0, targets.size())
@@ -179,7 +178,7 @@ record RolloutDefinition(
                     .number(deployment.deadline().toMillis());
             encoder.list(deployment.approvals(), stage -> encoder.number(stage));
             if (deployment.guardsOtherServices() || usesResults()) {
-                encoder.number(deployment.guardsOtherServices() ? 1 : 0); // release 0.4 ignores it
+                encoder.number(deployment.guardsOtherServices() ? 1 : 0);
             }
         }
     }

@@ -318,7 +318,7 @@ final class RolloutGates {
                 tested.set(UserGroups.bit(k, false));
             }
         }
-        if (!rollout.definition.usesResults()) { // an older advancer waits for a test by each planned member
+        if (!rollout.definition.usesResults()) { // such a plan waits for a test by each planned member
             tested.or(unneeded.within(target.groups()).bits());
         }
         return tested;

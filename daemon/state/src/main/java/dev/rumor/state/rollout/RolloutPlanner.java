@@ -91,7 +91,7 @@ final class RolloutPlanner {
                         .toList(),
                 request.services(),
                 deployment == null ? null : complete(deployment),
-                IntStream.range(0, Waves.areSupported(status) ? items.size() : 0)
+                IntStream.range(0, items.size())
                         .mapToObj(users::coverageIfUnneeded)
                         .toList());
         if (definition.needsTests()) {
@@ -224,7 +224,7 @@ final class RolloutPlanner {
                 .bits()
                 .cardinality();
         int waves = Math.min(stages.targets().size() - 1, (count - 1) * Waves.MAX_PER_STAGE);
-        return count + (Waves.areSupported(status) ? Math.clamp(waves, 0, sought) : 0);
+        return count + Math.clamp(waves, 0, sought);
     }
 
     static void require(boolean condition, String problem) {

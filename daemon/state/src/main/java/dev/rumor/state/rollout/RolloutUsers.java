@@ -4,7 +4,6 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutHost.Checks;
@@ -101,12 +100,9 @@ final class RolloutUsers {
         this.failures = failures;
         this.manifests = Manifests.accompanying(
                 request.changes().stream().map(Draft::key).toList());
-        // A member of release 0.3 would ignore the roles, so the answers then only reveal the commands.
-        boolean hasRoles =
-                status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
         // The starter follows its equals, so that it can still report a value that cuts hosts off.
         this.candidates = withLikelyUserFirst(status.members().stream()
-                .map(each -> candidate(each, host, hasRoles))
+                .map(each -> candidate(each, host))
                 .sorted(Comparator.comparing((Candidate each) -> !each.isPresent)
                         .thenComparing(each -> !isNamed(each))
                         .thenComparing(each -> !each.hasWorkingGate())
@@ -167,7 +163,7 @@ final class RolloutUsers {
         return isNamed(candidate) ? followedByServices : followed;
     }
 
-    private Candidate candidate(MemberStatus status, RolloutHost host, boolean hasRoles) {
+    private Candidate candidate(MemberStatus status, RolloutHost host) {
         Member member = status.member();
         List<Use> unknown = Collections.nCopies(request.changes().size(), Use.UNKNOWN);
         Checks checks = host.checks(member, request.services());
@@ -175,7 +171,7 @@ final class RolloutUsers {
         if (Collections.max(answer) == Use.EXPORT && failures.repeatsAllValues(member.name())) {
             answer = Collections.nCopies(answer.size(), Use.READ); // the values can have stopped a poller of all keys
         }
-        List<Use> uses = new ArrayList<>(hasRoles ? answer : unknown);
+        List<Use> uses = new ArrayList<>(answer);
         uses.replaceAll(Use::preferringReader);
         manifests.stream().filter(k -> !uses.get(k).isUser()).forEach(k -> uses.set(k, Use.NONE));
         boolean isPresent = status.reachability() != Reachability.ABSENT;

@@ -1,8 +1,6 @@
 package dev.rumor.state.rollout;
 
-import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Hash;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -26,11 +24,6 @@ public final class Waves {
     static final int MAX_PER_STAGE = 20;
 
     private Waves() {}
-
-    /// Whether all members understand waves and stopped jobs. A member that is alone keeps its cluster version.
-    public static boolean areSupported(Status status) {
-        return status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_6);
-    }
 
     /// The groups for which waves look. Each signed change has a manifest, which rarely changes a file by itself.
     static UserGroups soughtGroups(List<String> keys) {

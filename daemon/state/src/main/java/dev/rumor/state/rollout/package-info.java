@@ -20,7 +20,7 @@
 ///   gate, a deployment accepts any check that recovers.
 /// * A member has one use for each key. If a job and another program cover a key, the use is that of the program,
 ///   unless the current files of the job need the key.
-/// * Members report unneeded keys and stopped jobs only if the definition says so; release 0.5 knows neither.
+/// * Members report unneeded keys and stopped jobs unless the definition was stored before the cluster version 0.6.
 /// * The rule for other services ignores instances in maintenance and checks that already fail. Hosts that have only
 ///   other checks form one more group.
 /// * A manifest without users needs no answers about users, unless it is the only change.

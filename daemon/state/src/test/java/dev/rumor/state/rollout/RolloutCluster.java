@@ -42,7 +42,6 @@ final class RolloutCluster {
 
     final List<Host> hosts = new ArrayList<>();
     private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
-    ClusterVersion version = ClusterVersion.V0_3;
     private long millis = 1_000_000;
 
     /// Whether the hosts have noticed the partition.
@@ -93,7 +92,7 @@ final class RolloutCluster {
 
         private void connect(Host peer) {
             long link = hosts.indexOf(peer) + 1;
-            occurred(new Event.Received(link, new Message.Hello("", 1, peer.origin, 1, 1, true, 0, "0.3.0")));
+            occurred(new Event.Received(link, new Message.Hello("", 1, peer.origin, 1, 1, true, 0, "0.7.0")));
             performed(new Effect.Accept(link, peer.origin.name()));
         }
 
@@ -169,10 +168,10 @@ final class RolloutCluster {
         public Status status() {
             List<MemberStatus> members = hosts.stream()
                     .map(each -> new MemberStatus(
-                            new Member(each.origin, 1, true, 0, false, List.of(), "0.3.0").withDetails(each.details),
+                            new Member(each.origin, 1, true, 0, false, List.of(), "0.7.0").withDetails(each.details),
                             isDetected && each.side != side ? Reachability.ABSENT : Reachability.CONNECTED))
                     .toList();
-            return new Status(origin, true, members, List.of(), 0, 0, version, List.of());
+            return new Status(origin, true, members, List.of(), 0, 0, ClusterVersion.V0_7, List.of());
         }
 
         @Override

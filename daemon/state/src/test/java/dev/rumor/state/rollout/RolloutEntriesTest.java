@@ -48,7 +48,7 @@ class RolloutEntriesTest {
 
     private RolloutTally tally(Rollout rollout, Duration age) {
         List<Status.MemberStatus> members = Stream.of(starter, target)
-                .map(each -> new Member(each.origin, 1, true, 0, false, List.of(), "0.3.0"))
+                .map(each -> new Member(each.origin, 1, true, 0, false, List.of(), "0.7.0"))
                 .map(each -> new Status.MemberStatus(each, Status.Reachability.CONNECTED))
                 .toList();
         return new RolloutTally(

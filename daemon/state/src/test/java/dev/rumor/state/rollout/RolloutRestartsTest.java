@@ -3,7 +3,6 @@ package dev.rumor.state.rollout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.ReplicaEvent;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -28,7 +27,6 @@ class RolloutRestartsTest implements JobRestarts {
     private Progress progress = Progress.NONE;
 
     RolloutRestartsTest() {
-        cluster.version = ClusterVersion.V0_4;
         host.restarts = this;
         starter.restarts = this;
         starter.write(Draft.put("k", "old".getBytes(UTF_8)));

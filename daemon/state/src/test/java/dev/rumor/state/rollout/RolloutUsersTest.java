@@ -7,7 +7,6 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Removal;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -44,7 +43,6 @@ class RolloutUsersTest {
     private int started;
 
     RolloutUsersTest() {
-        cluster.version = ClusterVersion.V0_4;
         starter.write(put("k", "old"), put("same", "old"));
         cluster.hosts.forEach(each -> each.check(Verdict.PASSING));
         use(Use.NONE, "a", "e", "f");
@@ -607,15 +605,6 @@ class RolloutUsersTest {
                             return starter.engine().hasWeakerStages(request("new"), List.of("1", "10%", "all"));
                         }))
                 .containsExactly("2,all", "all", "1");
-    }
-
-    @Test
-    void all_members_count_below_the_cluster_version_of_the_roles() {
-        cluster.version = ClusterVersion.V0_3;
-        deployment = null;
-        cluster.hosts.forEach(each -> each.gates.clear());
-        use(Use.COMMAND, "f");
-        assertThat(plan()).startsWith("0 f MEMBER").hasSize(6).allMatch(each -> each.endsWith("MEMBER"));
     }
 
     @Test

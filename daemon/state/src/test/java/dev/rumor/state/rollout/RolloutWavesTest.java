@@ -3,9 +3,9 @@ package dev.rumor.state.rollout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.rollout.RolloutCluster.Host;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
@@ -37,10 +37,6 @@ class RolloutWavesTest {
     private List<Integer> approvals = List.of();
     private String stages = "1,all";
     private List<String> services = List.of();
-
-    RolloutWavesTest() {
-        cluster.version = ClusterVersion.V0_6;
-    }
 
     private Host host(String name) {
         return cluster.hosts.get(name.charAt(0) - 'a');
@@ -81,6 +77,23 @@ class RolloutWavesTest {
     private void start(int seconds) {
         starter.submit(starter.engine().start("r", request()));
         cluster.run(seconds);
+    }
+
+    private RolloutDefinition planWithoutResults() {
+        RolloutDefinition plan =
+                new RolloutPlanner(request(), starter.replica.map(), starter.status(), starter, List.of()).plan();
+        return new RolloutDefinition(
+                plan.starter(),
+                plan.items(),
+                plan.stages(),
+                plan.targets(),
+                plan.soak(),
+                plan.tolerated(),
+                plan.skipped(),
+                plan.coverage(),
+                plan.services(),
+                plan.deployment(),
+                List.of());
     }
 
     private RolloutProgress status() {
@@ -283,10 +296,11 @@ class RolloutWavesTest {
     }
 
     @Test
-    void below_the_cluster_version_each_planned_host_reports_a_test() {
-        cluster.version = ClusterVersion.V0_5;
+    void in_a_plan_of_the_cluster_version_0_5_each_planned_host_reports_a_test() {
         need("abcdef");
-        start(SOAK_SECONDS - 1);
+        starter.write(
+                Draft.put(RolloutKeys.definition("r"), planWithoutResults().encode()));
+        cluster.run(SOAK_SECONDS - 1);
         assertThat(reached("abcdef")).containsExactly("a");
         cluster.run(5);
         assertThat(reached("abcdef")).hasSize(6);
