@@ -2,14 +2,16 @@
 ///
 /// | Class | Purpose |
 /// |---|---|
-/// | `ConsumerFaultsIT` | runs the seeds |
+/// | `ConsumerTrial` | chooses the seeds |
+/// | `ConsumerFaultsIT` | runs them |
 /// | `Steps` | the broadcasts, the faults and the recovery |
 /// | `Hosts` | the daemons and their links |
 /// | `Handler` | a program that reads one consumer |
 /// | `History` | the sent records and the events of the handlers |
 /// | `Model` | finds the violations in a history |
 ///
-/// Two more tests check the rules of `docs/reference/consumers.md` while hosts and processes come and go:
+/// `ConsumerChurnIT` and `ConsumerScalingIT` check the rules of `docs/reference/consumers.md` while hosts and processes
+/// come and go:
 ///
 /// | Class | Purpose |
 /// |---|---|
