@@ -88,7 +88,6 @@
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-cloud-consul.version>5.1.1</spring-cloud-consul.version>
     <micronaut.version>4.10.8</micronaut.version>
-    <japicmp.version>1.1.0</japicmp.version>
     <checkstyle.version>14.6.0</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -416,18 +415,6 @@
         <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-toml</artifactId>
         <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp</artifactId>
-        <version>${japicmp.version}</version>
-        <exclusions>
-          <!-- Only reports in XML need it. Its manifest names jars that are not next to it, and javac warns about them. -->
-          <exclusion>
-            <groupId>org.glassfish.jaxb</groupId>
-            <artifactId>jaxb-runtime</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>

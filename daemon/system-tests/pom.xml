@@ -97,11 +97,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- This library and the next one are the server for the tests of gRPC checks. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>

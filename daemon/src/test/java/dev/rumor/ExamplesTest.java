@@ -4,18 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.deploy.Checkout;
 import dev.rumor.docs.DocumentationPage;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.Writer;
-import java.net.URI;
+import dev.rumor.docs.JavaCompilation;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileManager;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -25,40 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// compiles and runs the complete programs, and `TestcontainersGuideIT` the examples that need Testcontainers.
 class ExamplesTest {
 
-    /// The imports and variables that an example can use.
-    private static final String TEMPLATE = """
-        import static java.nio.charset.StandardCharsets.UTF_8;
-        import dev.rumor.node.*;
-        import dev.rumor.client.*;
-        import dev.rumor.metrics.NodeMetrics;
-        import io.micrometer.core.instrument.MeterRegistry;
-        import java.time.Duration;
-        import java.util.*;
-
-        class Example {
-            static RumorClient client;
-            static Rumor rumor;
-            static MeterRegistry registry;
-            static String cursor;
-            static byte[] payload;
-            static java.util.Map<String, String> cache;
-
-            static void handle(ReceivedRecord record, String cursor) {}
-
-            static void run() throws Exception {
-        %s
-            }
-        }
-        """;
-
-    private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-
-    /// All examples share it, because opening the jars takes longer than compiling an example.
     @AutoClose
-    private final JavaFileManager files = compiler.getStandardFileManager(null, null, null);
+    private final JavaCompilation compilation;
 
-    @TempDir
-    private Path classes;
+    ExamplesTest(@TempDir Path classes) {
+        compilation = new JavaCompilation(classes);
+    }
 
     @TestFactory
     Stream<DynamicTest> everyExampleCompiles() {
@@ -75,23 +38,7 @@ class ExamplesTest {
                         .filter(example -> !JavaProgramsTest.isProgram(example))
                         .map(example -> DynamicTest.dynamicTest(
                                 page.name() + " line " + example.line(),
-                                () -> assertThat(errors(example.text())).isEmpty())));
-    }
-
-    private String errors(String example) throws IOException {
-        List<String> options =
-                List.of("-proc:none", "-d", classes.toString(), "-classpath", System.getProperty("java.class.path"));
-        JavaFileObject source =
-                new SimpleJavaFileObject(URI.create("string:///Example.java"), JavaFileObject.Kind.SOURCE) {
-                    @Override
-                    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                        return TEMPLATE.formatted(example);
-                    }
-                };
-        try (Writer messages = new StringWriter()) {
-            boolean compiled = compiler.getTask(messages, files, null, options, null, List.of(source))
-                    .call();
-            return compiled ? "" : messages.toString();
-        }
+                                () -> assertThat(compilation.errors("", example.text()))
+                                        .isEmpty())));
     }
 }

@@ -14,11 +14,5 @@ final class PublicApi {
             + "|Rumor|Config|host\\.Subscription|tcp\\.Address|protocol\\.Settings\\$WhenFull"
             + ")(\\$.+)?");
 
-    /// Public types also have undocumented methods for the daemon, such as `Rumor.host` and the callbacks of
-    /// `NodeObserver`. A method is internal if its signature contains one of these types.
-    static final Pattern INTERNAL_TYPE = Pattern.compile("Ldev/rumor/("
-            + "tcp/(?!Address;)|protocol/(?!Settings\\$WhenFull;)"
-            + "|wire/|settings/|node/AssembledNode;|host/(RunningNode|QueueLevel))");
-
     private PublicApi() {}
 }

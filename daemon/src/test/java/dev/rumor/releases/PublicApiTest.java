@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.deploy.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -58,22 +57,13 @@ class PublicApiTest {
             .collect(Collectors.toSet());
 
     @Test
-    void japicmpComparesTheDocumentedTypes() {
+    void theRecordedTypesAreTheDocumentedOnes() {
         Stream<Class<?>> compared = Stream.concat(LIBRARIES.stream(), Stream.of("daemon"))
                 .flatMap(PublicApiTest::classNames)
                 .map(PublicApiTest::load)
                 .flatMap(PublicApiTest::withNestedTypes)
                 .filter(type -> PublicApi.PUBLIC_TYPE.matcher(type.getName()).matches());
         assertThat(compared).containsExactlyInAnyOrderElementsOf(PUBLIC_TYPES);
-    }
-
-    @Test
-    void japicmpSkipsOnlyMethodsThatAreDocumentedAsInternal() {
-        Stream<String> skipped = methods()
-                .filter(each ->
-                        PublicApi.INTERNAL_TYPE.matcher(descriptor(each)).find())
-                .map(PublicApiTest::name);
-        assertThat(skipped).contains("Rumor.host()").isSubsetOf(INTERNAL_METHODS);
     }
 
     @Test
@@ -196,11 +186,6 @@ class PublicApiTest {
         Type result = method instanceof Method each ? each.getGenericReturnType() : void.class;
         return Stream.of(new Type[] {result}, method.getGenericParameterTypes(), method.getGenericExceptionTypes())
                 .flatMap(Stream::of);
-    }
-
-    private static String descriptor(Executable method) {
-        Class<?> result = method instanceof Method each ? each.getReturnType() : void.class;
-        return MethodType.methodType(result, method.getParameterTypes()).descriptorString();
     }
 
     private static String name(Executable method) {

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the commands, options, settings and environment variables of a program. Its help lists most of them. The
-/// help omits deprecated names, so the program is also asked whether it accepts the names of earlier releases.
+/// help omits deprecated names, so the program is also asked whether it accepts the recorded names.
 final class CommandLineNames {
 
     private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*) ");
@@ -37,6 +38,7 @@ final class CommandLineNames {
     private final Function<String[], List<String>> commands;
     private final Path directory;
     private final Set<String> candidates;
+    private final StringJoiner allHelp = new StringJoiner("\n");
 
     /// @param commands runs a command that must succeed, and returns its output
     CommandLineNames(
@@ -49,6 +51,7 @@ final class CommandLineNames {
 
     Set<String> collect() throws IOException {
         String help = String.join("\n", release.run(directory, "--help"));
+        allHelp.add(help);
         Set<String> names = new TreeSet<>();
         find(OPTION, help).forEach(option -> names.add("option rumor " + option));
         find(COMMAND, help).flatMap(this::namesOfCommand).forEach(names::add);
@@ -66,9 +69,15 @@ final class CommandLineNames {
         return names;
     }
 
+    /// The help of all commands, after [#collect].
+    String help() {
+        return allHelp.toString();
+    }
+
     /// @param command one word, or two for a subcommand such as `rollout start`
     private Stream<String> namesOfCommand(String command) {
         String help = String.join("\n", commands.apply(words(command, "--help")));
+        allHelp.add(help);
         Set<String> options = find(OPTION, help).collect(Collectors.toCollection(TreeSet::new));
         for (String option : withPrefix(candidates, "option " + command + " ")) {
             // The prefix also matches the options of subcommands.

@@ -1,12 +1,6 @@
 package dev.rumor.releases;
 
-import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import java.beans.Expression;
 import java.io.IOException;
-import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,45 +93,5 @@ final class DeclaredNames {
         if (schema.has("items")) {
             addSchema(name, schema.get("items"), names);
         }
-    }
-
-    /// The schema that is compiled into the program. Release 0.1 has another protocol, and therefore no names.
-    static List<String> ofClientProtocol(Release release) throws Exception {
-        Object value;
-        try (URLClassLoader loader = release.newClassLoader()) {
-            value = loader.loadClass("dev.rumor.proto.client.v2.ClientRequest");
-            for (String method : List.of("getDescriptor", "getFile", "toProto", "toByteArray")) {
-                value = new Expression(value, method, null).getValue();
-            }
-        } catch (ClassNotFoundException otherProtocol) {
-            return List.of();
-        }
-        FileDescriptorProto file = FileDescriptorProto.parseFrom((byte[]) value);
-        List<String> names = new ArrayList<>();
-        addTypes("protocol ", file.getMessageTypeList(), file.getEnumTypeList(), names);
-        return names;
-    }
-
-    private static void addTypes(
-            String prefix, List<DescriptorProto> messages, List<EnumDescriptorProto> enums, List<String> names) {
-        for (EnumDescriptorProto type : enums) {
-            type.getValueList()
-                    .forEach(
-                            each -> names.add(prefix + type.getName() + " " + each.getNumber() + " " + each.getName()));
-        }
-        for (DescriptorProto message : messages) {
-            String name = prefix + message.getName();
-            names.add(name);
-            message.getFieldList().forEach(field -> names.add(name + " " + describe(field)));
-            addTypes(name + ".", message.getNestedTypeList(), message.getEnumTypeList(), names);
-        }
-    }
-
-    private static String describe(FieldDescriptorProto field) {
-        String type = field.hasTypeName()
-                ? field.getTypeName().replace(".rumor.client.v2.", "")
-                : field.getType().name().substring("TYPE_".length()).toLowerCase(Locale.ROOT);
-        boolean isRepeated = field.getLabel() == FieldDescriptorProto.Label.LABEL_REPEATED;
-        return field.getNumber() + " " + field.getName() + (isRepeated ? " repeated " : " ") + type;
     }
 }

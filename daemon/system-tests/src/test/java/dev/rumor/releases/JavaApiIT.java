@@ -1,40 +1,44 @@
 package dev.rumor.releases;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.testcontainers.RumorContainerCluster;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
+import dev.rumor.docs.JavaCompilation;
+import java.io.IOException;
 import java.nio.file.Path;
-import javassist.ClassPool;
-import javassist.CtClass;
-import javassist.CtNewMethod;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The last release has kept the Java API of those before it, so this comparison also protects theirs.
+/// A Java program that follows the manual of the last release still compiles and links.
 @Tag("promises")
 class JavaApiIT {
 
+    private static final String IMPORTS = "import dev.rumor.testcontainers.*; import org.testcontainers.containers.*;";
+
+    /// The list has all public types, and the signatures of the members that the manual shows.
     @Test
-    void thePublicApiIsCompatibleWithTheLastRelease() throws Exception {
-        ApiComparison.assertCompatibleWith(Release.last());
+    void eachRecordedNameRemainsOrIsInTheChangelog() throws Exception {
+        RecordedNames.read(RecordedNames.file(Release.last()))
+                .only(name -> name.kind().equals("java"))
+                .assertKeptOrInChangelog(JavaNames.of(Release.CURRENT));
     }
 
-    /// Checks the comparison itself.
-    @Test
-    void aMethodThatTheTestcontainersModuleHasLostIsFound(@TempDir Path directory) throws Exception {
-        Path released = Files.copy(ApiComparison.TESTCONTAINERS_JAR, directory.resolve("released.jar"));
-        ApiComparison.assertTestcontainersCompatibleWith(released);
-
-        CtClass cluster = new ClassPool(true).get(RumorContainerCluster.class.getName());
-        cluster.addMethod(CtNewMethod.make("public void shuffle() {}", cluster));
-        try (FileSystem jar = FileSystems.newFileSystem(released)) {
-            Files.write(jar.getPath(cluster.getName().replace('.', '/') + ".class"), cluster.toBytecode());
-        }
-        assertThatThrownBy(() -> ApiComparison.assertTestcontainersCompatibleWith(released))
-                .hasMessageContaining("REMOVED METHOD: PUBLIC(-) void shuffle()");
+    @TestFactory
+    List<DynamicTest> theExamplesOfTheLastManualCompile(@TempDir Path classes) throws IOException {
+        List<DynamicTest> tests = new Manual(Release.last())
+                .pages()
+                .flatMap(page -> page.blocks("java")
+                        .map(example -> DynamicTest.dynamicTest(page.name() + " line " + example.line(), () -> {
+                            try (JavaCompilation compilation = new JavaCompilation(classes)) {
+                                assertThat(compilation.errors(IMPORTS, example.text()))
+                                        .isEmpty();
+                            }
+                        })))
+                .toList();
+        assertThat(tests).isNotEmpty();
+        return tests;
     }
 }

@@ -31,6 +31,7 @@ final class OutputNames {
     private static final String WAIT_FOR_ALL = "wait=all&within=" + TestTimeout.OPTION;
     private static final byte[] NOT_TEXT = {(byte) 0xff};
 
+    private final Release daemons;
     private final Release release;
     private final Function<String[], List<String>> commands;
     private final Path directory;
@@ -41,8 +42,10 @@ final class OutputNames {
     /// Deletes its records at once, so that its readers get gaps.
     private final Host n3;
 
+    /// @param release that of the commands
     /// @param commands runs a command that must succeed, and returns its output
-    OutputNames(Release release, Function<String[], List<String>> commands, Path directory) {
+    OutputNames(Release daemons, Release release, Function<String[], List<String>> commands, Path directory) {
+        this.daemons = daemons;
         this.release = release;
         this.commands = commands;
         this.directory = directory;
@@ -58,7 +61,7 @@ final class OutputNames {
                 n2;
                 n3) {
             List<Host> all = List.of(n1, n2, n3);
-            all.forEach(each -> each.start(release));
+            all.forEach(each -> each.start(daemons));
             all.forEach(Host::awaitReady);
             await("three active members").until(() -> all.stream().allMatch(each -> activeMembers(each) == all.size()));
             useRecords();
@@ -275,7 +278,7 @@ final class OutputNames {
     private void useSecuredNode() throws IOException {
         String admin = "--token-file=" + file("token");
         try (SecuredCluster cluster = new SecuredCluster(directory, release)) {
-            Host host = cluster.addHost("n4").start(release).awaitReady();
+            Host host = cluster.addHost("n4").start(daemons).awaitReady();
             await("readiness of " + host).until(() -> host.get("/ready").statusCode() == 200);
             command(host, "access grant", "ci", "--allow=metrics", admin);
             command(host, "access change", "ci", "--expires=1d", admin);

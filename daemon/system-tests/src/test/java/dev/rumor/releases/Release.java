@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.acceptance.Program;
 import dev.rumor.deploy.Checkout;
+import dev.rumor.node.Version;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 /// @param home the directory of `rumor.jar` and `lib`
 public record Release(String version, Path launcher, Path home) {
 
-    static final Release CURRENT = inCheckout(Checkout.ROOT, "current");
+    public static final Release CURRENT =
+            new Release("current", Checkout.ROOT.resolve("rumor"), Checkout.ROOT.resolve("daemon/target"));
 
     /// The version to which a cluster of current daemons rises.
     static final String CURRENT_CLUSTER_VERSION = "0.8";
@@ -30,15 +32,11 @@ public record Release(String version, Path launcher, Path home) {
     /// The daemons live for seconds. The optimizing compiler would use most of their CPU time.
     private static final String JVM_OPTIONS = "-Xmx320m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
-    static Release inCheckout(Path checkout, String version) {
-        return new Release(version, checkout.resolve("rumor"), checkout.resolve("daemon/target"));
-    }
-
     /// A release that `compatibility/build-releases` has built.
     private static Release of(String version) {
         Path home = Checkout.ROOT.resolve("compatibility/target/releases").resolve(version);
-        assertThat(home.resolve("commit"))
-                .withFailMessage("release %s is not built; run compatibility/build-releases %s", version, version)
+        assertThat(home.resolve("sources"))
+                .withFailMessage("release %s is not built; run compatibility/build-releases", version)
                 .exists();
         return new Release(version, home.resolve("rumor"), home);
     }
@@ -56,7 +54,14 @@ public record Release(String version, Path launcher, Path home) {
 
     /// The library `rumor-testcontainers`, which is not a part of the program.
     Path testcontainersJar() {
-        return home.resolve("testcontainers.jar");
+        return equals(CURRENT)
+                ? Checkout.ROOT.resolve("client/testcontainers/target/rumor-testcontainers-" + Version.TEXT + ".jar")
+                : home.resolve("testcontainers.jar");
+    }
+
+    /// The files of its commit.
+    public Path sources() {
+        return equals(CURRENT) ? Checkout.ROOT : home.resolve("sources");
     }
 
     /// @param directory the working directory, which also receives the output
@@ -81,7 +86,7 @@ public record Release(String version, Path launcher, Path home) {
     }
 
     /// The program and all its libraries.
-    List<Path> jars() {
+    public List<Path> jars() {
         try (Stream<Path> libraries = Files.list(home.resolve("lib"))) {
             return Stream.concat(Stream.of(home.resolve("rumor.jar")), libraries.sorted())
                     .toList();
