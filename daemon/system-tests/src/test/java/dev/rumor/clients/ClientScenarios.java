@@ -36,15 +36,22 @@ abstract class ClientScenarios {
     /// because the start of a JVM costs more than a scenario.
     private final Map<Driver, DaemonProcess> shared = new ConcurrentHashMap<>();
 
+    private Clients clients;
     private int scenario;
     private Phaser languages;
     private volatile Runnable commonStep;
 
     abstract String[] daemonOptions();
 
+    /// @param directory for files that the clients need
+    Clients clients(Path directory) {
+        return Clients.CURRENT;
+    }
+
     @BeforeAll
     void startDaemons(@TempDir Path directory) throws IOException {
-        Language.selected().forEach(Language::command); // skips the class if a program is missing
+        clients = clients(directory);
+        Language.selected().forEach(clients::command); // skips the class if a program is missing
         hosts = new AppHosts(directory, 3, daemonOptions());
         n1 = hosts.host(1);
         n2 = hosts.host(2);
@@ -79,13 +86,14 @@ abstract class ClientScenarios {
         Driver driver = shared.keySet().stream()
                 .filter(each -> each.language == language && shared.get(each) == host && !drivers.contains(each))
                 .findFirst()
-                .orElseGet(() -> new Driver(language, TestTimeout.LIMIT, hosts.environment(host), hosts.directory));
+                .orElseGet(() ->
+                        new Driver(clients, language, TestTimeout.LIMIT, hosts.environment(host), hosts.directory));
         shared.put(driver, host);
         return use(driver);
     }
 
     Driver start(Language language, Map<String, String> environment, Duration timeout) {
-        return use(new Driver(language, timeout, environment, hosts.directory));
+        return use(new Driver(clients, language, timeout, environment, hosts.directory));
     }
 
     private Driver use(Driver driver) {

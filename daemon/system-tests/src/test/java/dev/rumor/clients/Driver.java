@@ -102,14 +102,14 @@ final class Driver implements AutoCloseable {
     private final List<Handle> handles = new ArrayList<>();
     private boolean isReusable = true;
 
-    Driver(Language language, Duration timeout, Map<String, String> environment, Path directory) {
+    Driver(Clients clients, Language language, Duration timeout, Map<String, String> environment, Path directory) {
         this.language = language;
-        List<String> command = new ArrayList<>(language.command());
+        List<String> command = new ArrayList<>(clients.command(language));
         command.add(String.valueOf(timeout.toSeconds()));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(each -> each.startsWith("RUMOR_"));
         builder.environment().putAll(environment);
-        builder.environment().put("PYTHONPATH", Language.PYTHON_CLIENT.toString());
+        builder.environment().put("PYTHONPATH", clients.python().toString());
         builder.environment().put("PYTHONDONTWRITEBYTECODE", "1");
         try {
             errors = Files.createTempFile(directory, language.toString(), ".err");

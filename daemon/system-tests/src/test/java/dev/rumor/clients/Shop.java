@@ -56,7 +56,7 @@ final class Shop implements AutoCloseable {
                 "PORT",
                 "0",
                 "PYTHONPATH",
-                Language.PYTHON_CLIENT + ":" + SOURCES,
+                Clients.CURRENT.python() + ":" + SOURCES,
                 "PYTHONDONTWRITEBYTECODE",
                 "1"));
         List<String> arguments = new ArrayList<>();

@@ -21,6 +21,7 @@ class DeletionsDuringUpgradeIT extends RollingUpgrade {
     void keysThatAreDeletedDuringAnUpgradeStayDeleted() throws IOException {
         String limit = "--max-keys=12";
         startCluster(HOSTS, limit);
+        cluster.awaitVersion(hosts, old.version(), List.of());
         Map<String, String> expected = new TreeMap<>();
         hosts.forEach(host -> expected.put(host.name(), "deleted while this host is stopped"));
         IntStream.range(0, 6).forEach(k -> expected.put("kept/" + k, "value"));

@@ -31,6 +31,7 @@ public final class Host implements AutoCloseable {
     private final List<String> permanentOptions;
     private final List<Integer> ports = DaemonProcess.freePorts(2);
     private Program daemon;
+    private volatile Release release;
 
     /// @param directory the working directory of the daemon
     /// @param options for each start
@@ -58,6 +59,7 @@ public final class Host implements AutoCloseable {
         arguments.addAll(List.of("--http", "127.0.0.1:" + ports.getLast()));
         arguments.addAll(permanentOptions);
         arguments.addAll(List.of(options));
+        this.release = release;
         daemon = release.start(directory, Map.of(), arguments);
         return this;
     }
@@ -75,6 +77,11 @@ public final class Host implements AutoCloseable {
     /// The process of the latest start.
     public Program daemon() {
         return daemon;
+    }
+
+    /// The release of the latest start.
+    Release release() {
+        return release;
     }
 
     /// The log of the latest start.

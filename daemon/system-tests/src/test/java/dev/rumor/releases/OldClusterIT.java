@@ -6,12 +6,68 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A current daemon joins a cluster of the last release.
+/// A daemon joins a cluster of the other release, before the cluster version has risen.
 @Tag("upgrades")
 class OldClusterIT extends WithLastRelease {
+
+    @Test
+    void aNewCurrentDaemonJoinsAnOldCluster() {
+        List<Host> members = startPair(old);
+        cluster.awaitVersion(members, old.version(), List.of());
+
+        Host joined = join(members, CURRENT);
+
+        cluster.awaitVersion(List.of(joined), old.version(), members);
+    }
+
+    /// A new daemon of 0.7 states the cluster version 0.2 when it connects.
+    @Test
+    void aNewOldDaemonJoinsACurrentClusterThatIsHeld() {
+        List<Host> members = startPair(CURRENT, "--max-cluster-version=" + old.version());
+        cluster.awaitVersion(members, old.version(), members);
+
+        Host joined = join(members, old);
+
+        cluster.awaitVersion(List.of(joined), old.version(), List.of());
+        for (Host host : members) {
+            host.daemon().stop();
+            host.start(CURRENT, "--seeds", joined.address()).awaitReady();
+        }
+        cluster.awaitVersion(members, old.version(), List.of(joined));
+    }
+
+    private List<Host> startPair(Release release, String... options) {
+        Host n1 = cluster.addHost("n1").start(release, options);
+        Stream<String> seeds = Stream.of("--seeds", n1.address());
+        Host n2 = cluster.addHost("n2")
+                .start(release, Stream.concat(seeds, Stream.of(options)).toArray(String[]::new));
+        List<Host> pair = List.of(n1.awaitReady(), n2.awaitReady());
+        cluster.awaitMembers(pair);
+        return pair;
+    }
+
+    /// Returns a new member that has received the earlier writes, and whose own writes have reached the others.
+    private Host join(List<Host> members, Release release) {
+        Host first = members.getFirst();
+        cluster.use(first.release(), first, client -> client.set("before", "1"));
+        String before = cluster.query(first.release(), first, client -> client.broadcast("before"));
+
+        Host joined = cluster.addHost("joined")
+                .start(release, "--seeds", first.address())
+                .awaitReady();
+
+        List<Host> all = Stream.concat(members.stream(), Stream.of(joined)).toList();
+        cluster.awaitMembers(all);
+        cluster.use(release, joined, client -> client.set("after", "2"));
+        String after = cluster.query(release, joined, client -> client.broadcast("after"));
+        awaitKeys(all, Map.of("before", "1", "after", "2"));
+        awaitRecords(all, List.of(before + " before", after + " after"));
+        return joined;
+    }
 
     @Test
     void aLoneCurrentNodeLaterJoinsAnOldCluster() {
@@ -41,7 +97,11 @@ class OldClusterIT extends WithLastRelease {
         cluster.use(old, n1, client -> client.set("cluster", "2"));
         cluster.use(CURRENT, lone, client -> client.set("joined", "3"));
         awaitKeys(all, Map.of("lone", "1", "cluster", "2", "joined", "3"));
-        for (Host host : all) {
+        awaitRecords(all, records);
+    }
+
+    private void awaitRecords(List<Host> hosts, List<String> records) {
+        for (Host host : hosts) {
             await("records at " + host)
                     .untilAsserted(() -> assertThat(cluster.query(old, host, JavaClient::records))
                             .containsExactlyInAnyOrderElementsOf(records));

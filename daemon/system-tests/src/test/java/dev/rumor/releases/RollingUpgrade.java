@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Upgrades the daemons of the last release one at a time, while clients of that release and of this version use
-/// all of them.
+/// Upgrades the daemons of the last release one at a time, while its clients use all of them. The current
+/// clients use the upgraded ones.
 abstract class RollingUpgrade {
 
     static final int HOSTS = 5;
@@ -58,7 +58,6 @@ abstract class RollingUpgrade {
         hosts.forEach(host -> host.start(old, all));
         hosts.forEach(Host::awaitReady);
         cluster.awaitMembers(hosts);
-        cluster.awaitVersion(hosts, old.version(), List.of());
     }
 
     @AfterEach
@@ -71,6 +70,7 @@ abstract class RollingUpgrade {
 
     void startClusterWithServices(int size) throws IOException {
         startCluster(size);
+        cluster.awaitVersion(hosts, old.version(), List.of());
         for (Host host : hosts) {
             cluster.run(old, host, "service", "add", "web", "--port=8080");
             hostsWithService.add(host);
@@ -92,14 +92,20 @@ abstract class RollingUpgrade {
         absences = Optional.of(new Absences(cluster, hosts));
     }
 
+    void upgradeAllWithHold() {
+        hosts.forEach(host -> restart(host, CURRENT, "--max-cluster-version=" + old.version()));
+        cluster.awaitVersion(hosts, old.version(), hosts);
+    }
+
     /// Returns the downgraded host, which alone holds the cluster version back.
     Host upgradeAllAndDowngradeOne() {
         startClients();
 
-        hosts.forEach(host -> restart(host, CURRENT, "--max-cluster-version=" + old.version()));
-        cluster.awaitVersion(hosts, old.version(), hosts);
+        upgradeAllWithHold();
 
         Host downgraded = hosts.get(1);
+        startWatcher(CURRENT, without(downgraded));
+        tails.add(startReader(CURRENT, List.of(hosts.get(2)), "tail", "--json", "--from=start"));
         restart(downgraded, old);
         for (Host host : without(downgraded)) {
             restart(host, CURRENT);
@@ -112,9 +118,15 @@ abstract class RollingUpgrade {
         return downgraded;
     }
 
-    void completeUpgrade(Host downgraded) {
-        restart(downgraded, CURRENT);
+    /// @param last the only host that still runs the last release
+    void completeUpgrade(Host last) {
+        restart(last, CURRENT);
         cluster.awaitVersion(hosts, Release.CURRENT_CLUSTER_VERSION, List.of());
+        assertNothingIsLost();
+    }
+
+    /// Ends the writers.
+    void assertNothingIsLost() {
         awaitWrites(hosts);
         awaitServices(hosts);
 
@@ -159,25 +171,21 @@ abstract class RollingUpgrade {
         }
     }
 
-    private void startClients() {
+    void startClients() {
         // Further hosts have no writers, because the load would grow with the square of their number.
         hosts.forEach(host -> writers.put(host, List.of()));
         for (Host host : hosts.subList(0, Math.min(HOSTS, hosts.size()))) {
             writers.put(
                     host,
-                    Stream.of(old, CURRENT)
-                            .map(release -> new Writer(host + "/" + release, () -> cluster.connect(release, host)))
-                            .toList());
+                    List.of(
+                            new Writer(host + "/old", () -> cluster.connect(old, host)),
+                            new Writer(host + "/own", () -> cluster.connect(host.release(), host))));
         }
         awaitWrites(hosts);
         // The readers of all hosts move to the next host at each restart. The others wait for their host.
-        List<Host> one = List.of(hosts.get(2));
         startWatcher(old, hosts);
-        startWatcher(old, one);
-        startWatcher(CURRENT, hosts);
-        startWatcher(CURRENT, without(hosts.get(1))); // avoids the host that is downgraded
+        startWatcher(old, List.of(hosts.get(2)));
         tails.add(startReader(old, hosts, "tail", "--json", "--from=start"));
-        tails.add(startReader(CURRENT, one, "tail", "--json", "--from=start"));
     }
 
     private void startWatcher(Release release, List<Host> nodes) {
@@ -194,7 +202,7 @@ abstract class RollingUpgrade {
     }
 
     /// A watcher gets a reset if its daemon has forgotten a deletion. Otherwise it must resume.
-    private void restart(Host host, Release release, String... options) {
+    void restart(Host host, Release release, String... options) {
         long start = System.nanoTime();
         awaitWatchers(); // they now lack only deletions that were requested after the start
         Map<Watcher, Long> resets = watchers.stream().collect(Collectors.toMap(watcher -> watcher, Watcher::resets));
@@ -290,7 +298,7 @@ abstract class RollingUpgrade {
         expected.keySet().removeAll(uncertain);
         Map<String, List<Writer.Change>> history = allChanges().collect(Collectors.groupingBy(Writer.Change::key));
         await("the same keys everywhere").failFast(this::assertClientsWork).untilAsserted(() -> {
-            Map<String, String> keys = cluster.query(CURRENT, hosts.getFirst(), JavaClient::keys);
+            Map<String, String> keys = cluster.query(hosts.getFirst().release(), hosts.getFirst(), JavaClient::keys);
             for (Host host : hosts) {
                 assertThat(cluster.query(old, host, JavaClient::keys))
                         .as(host.name())
@@ -305,7 +313,7 @@ abstract class RollingUpgrade {
     private void assertAllHaveTheRecords() {
         Set<String> acknowledged = acknowledgedRecords();
         await("each record once everywhere").failFast(this::assertClientsWork).untilAsserted(() -> {
-            List<String> records = cluster.query(CURRENT, hosts.getFirst(), JavaClient::records);
+            List<String> records = cluster.query(hosts.getFirst().release(), hosts.getFirst(), JavaClient::records);
             assertThat(records).doesNotHaveDuplicates().containsAll(acknowledged);
             for (Host host : hosts) {
                 assertThat(cluster.query(old, host, JavaClient::records))

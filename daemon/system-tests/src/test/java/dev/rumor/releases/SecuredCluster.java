@@ -50,6 +50,11 @@ final class SecuredCluster implements AutoCloseable {
         return host;
     }
 
+    /// A file in the working directory of the daemons and commands.
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
     Path dataDirectory(Host host) {
         return directory.resolve(host.name());
     }

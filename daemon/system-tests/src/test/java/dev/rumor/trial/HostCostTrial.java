@@ -25,10 +25,9 @@ final class HostCostTrial implements Callable<Integer> {
 
     private static final int ROUNDS = 21;
     private static final int CPU_ROUNDS = 11;
-    private static final double START_TARGET = 0.7;
-    private static final double TOKEN_TARGET = 0.75;
-    private static final double MEMORY_TARGET = 0.8;
-    private static final double TIME_TARGET = 0.4;
+
+    /// A higher ratio to the last release fails the trial. The margin is for the noise of the machine.
+    private static final double LIMIT = 1.1;
 
     /// A daemon shrinks its heap at most twice a minute.
     private static final Duration REST = Duration.ofSeconds(45);
@@ -39,7 +38,7 @@ final class HostCostTrial implements Callable<Integer> {
     }
 
     @Option(names = "--baseline", paramLabel = "FILE", description = "The launcher of the release (${DEFAULT-VALUE}).")
-    private Path baseline = Path.of("compatibility/target/releases/0.4/rumor");
+    private Path baseline = Path.of("compatibility/target/releases/0.7/rumor");
 
     @Option(names = "--rows", split = ",", paramLabel = "NAME", description = "CPU, IDLE, or both (both).")
     private Set<Part> parts = EnumSet.allOf(Part.class);
@@ -54,10 +53,7 @@ final class HostCostTrial implements Callable<Integer> {
             System.out.println("| | this checkout | baseline | ratio |\n|---|---|---|---|");
             boolean meetsCpu = !parts.contains(Part.CPU) || compareCpu(ofCheckout, ofRelease, files);
             boolean meetsIdle = !parts.contains(Part.IDLE) || compareIdle(ofCheckout, ofRelease, files);
-            System.out.printf(
-                    "%ntargets of the CPU rows, beside 0.5: %.2f and %.2f; of the first two idle rows, beside 0.4:"
-                            + " %.2f and %.2f%n",
-                    START_TARGET, TOKEN_TARGET, MEMORY_TARGET, TIME_TARGET);
+            System.out.printf("%nlimit of the CPU rows and of the first two idle rows: %.2f%n", LIMIT);
             return meetsCpu && meetsIdle ? 0 : 1;
         }
     }
@@ -74,7 +70,7 @@ final class HostCostTrial implements Callable<Integer> {
             earlier.time(earlier.overTls(files, "set", "key", "value"));
             Cost<Host> get = each -> CpuCost.ofCommand(each.processes(), each.overTls(files, "get", "key"));
             double token = compare("`rumor get` with a token file: CPU time", CPU_ROUNDS, current, earlier, get);
-            return start <= START_TARGET && token <= TOKEN_TARGET;
+            return start <= LIMIT && token <= LIMIT;
         }
     }
 
@@ -92,7 +88,7 @@ final class HostCostTrial implements Callable<Integer> {
         Host.start(ofCheckout, files, "n2", current.daemon().address().toString());
         Host.start(ofRelease, files, "n2", earlier.daemon().address().toString());
         compareMemory("with a second member", current, earlier);
-        return memory <= MEMORY_TARGET && time <= TIME_TARGET;
+        return memory <= LIMIT && time <= LIMIT;
     }
 
     private static Processes processes(Path launcher, Path directory) throws IOException {
