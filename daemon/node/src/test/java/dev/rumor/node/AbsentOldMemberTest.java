@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AbsentOldMemberTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.4.0 (held at 0.3)"})
+    @ValueSource(strings = {"0.1.0", "0.3.0 (held at 0.2)"})
     void itsStoredEntryBlocksNoFeature(String software, @TempDir Path directory) throws IOException {
         Map<String, String> settings = Map.of("ephemeral", "false", "data-dir", "" + directory, "max-payload", "8MiB");
         try (TestNodes nodes = new TestNodes()) {

@@ -215,9 +215,9 @@ class RevokedNodeTest extends GrantingNodes {
 
     @Test
     void aClusterThatIsHeldBackRevokesANode() throws IOException {
-        Rumor n3 = start("n3");
-        Rumor n1 = join("n1", n3);
-        Rumor n2 = join("n2", n1, "max-cluster-version", "0.7");
+        Rumor n2 = start("n2", "max-cluster-version", "0.7");
+        Rumor n1 = join("n1", n2);
+        Rumor n3 = join("n3", n1);
         awaitLinks(n1, n2, n3);
 
         assertThat(revoke(n1).isComplete()).isTrue();

@@ -53,11 +53,6 @@ final class KeyCluster {
         return cluster.start();
     }
 
-    KeyCluster install(String software) {
-        simulation.hosts().forEach(host -> host.install(software));
-        return this;
-    }
-
     KeyCluster start() {
         simulation.start();
         run(10);

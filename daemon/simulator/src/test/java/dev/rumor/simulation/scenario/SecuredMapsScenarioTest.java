@@ -1,15 +1,12 @@
 package dev.rumor.simulation.scenario;
 
 import static dev.rumor.simulation.scenario.KeyCluster.ROOMY;
-import static dev.rumor.simulation.scenario.KeyCluster.TIGHT;
 import static dev.rumor.simulation.scenario.KeyCluster.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
-import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.StateRecordId;
@@ -114,31 +111,5 @@ class SecuredMapsScenarioTest {
         cluster.run(60);
 
         assertThat(cluster.map(1).applied(writer)).isEqualTo(number);
-    }
-
-    @Test
-    void aMapThatHasSkippedTheLastRecordOfAMemberRemovesItsTombstones() {
-        cluster = new KeyCluster(SimulationOptions.of(3, 1), TIGHT).install("0.4.0");
-        cluster.simulation.useSecurity();
-        cluster.start();
-        cluster.write(0, put("kept", "value"), Draft.delete("deleted"));
-        SimulatedHost member = cluster.host(2);
-        cluster.cutOff(2);
-        cluster.run(20); // the member announces its timestamp
-        cluster.damageLastRecord(2);
-        long number = TestCluster.lastOwnNumber(member);
-        Origin origin = member.origin();
-        cluster.reconnect(2);
-        cluster.runUntil(() -> List.of(0, 1).stream()
-                .noneMatch(each -> cluster.host(each).disk().skipped(origin).isEmpty()));
-        cluster.cutOff(2);
-        cluster.runUntil(
-                () -> cluster.map(0).applied(origin) == number || cluster.map(1).applied(origin) == number);
-        assertThat(cluster.map(0).find("deleted")).isNotNull();
-
-        cluster.reconnect(2);
-        cluster.run(120);
-
-        assertThat(List.of(0, 1, 2)).allMatch(host -> cluster.map(host).find("deleted") == null);
     }
 }

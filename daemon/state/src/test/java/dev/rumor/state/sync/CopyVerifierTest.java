@@ -165,6 +165,14 @@ class CopyVerifierTest {
     }
 
     @Test
+    void aMemberNeedsNoConfirmationForTheTimestampOfASkippedRecord() {
+        victim.map.skip(writer.origin, writer.map.applied(writer.origin));
+        connect(writer);
+        runSeconds(5);
+        assertThat(victim.map.timestamp(writer.origin)).isEqualTo(writer.map.timestamp(writer.origin));
+    }
+
+    @Test
     void aDeletionThatOnlyOneMemberReportsIsNotCopied() {
         isNew = true;
         TestNode impostor = new TestNode("writer");
