@@ -2,13 +2,9 @@ package dev.rumor.requests;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.text.ShortList;
-import dev.rumor.protocol.Status;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Change;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.records.RecordCodec;
-import java.util.List;
 import java.util.Optional;
 
 /// Checks the arguments of requests. A problem is a [NodeException].
@@ -17,8 +13,6 @@ final class Checks {
     interface Parser<T> {
         T parse() throws MalformedException;
     }
-
-    private static final int MAX_NAMED_MEMBERS = 10;
 
     private Checks() {}
 
@@ -39,24 +33,6 @@ final class Checks {
         if (!problem.isEmpty()) {
             throw new NodeException(ErrorCode.INVALID, problem, index);
         }
-    }
-
-    /// Says before a write whether its record can have this version. A lone node raises its version with the record.
-    static Optional<NodeException> findVersionProblem(Status status, ClusterVersion needed, String feature) {
-        if (!status.clusterVersion().isBefore(needed)) {
-            return Optional.empty();
-        }
-        List<String> older = status.membersBefore(needed);
-        String problem = feature + " needs the cluster version " + needed + ", but it is " + status.clusterVersion();
-        if (older.isEmpty()) {
-            return status.members().size() < 2
-                    ? Optional.empty()
-                    : Optional.of(new NodeException(ErrorCode.NOT_READY, problem + " and about to rise; try again"));
-        }
-        return Optional.of(new NodeException(
-                ErrorCode.NEEDS_UPGRADE,
-                problem + ": upgrade " + ShortList.first(MAX_NAMED_MEMBERS, older)
-                        + " and remove --max-cluster-version there, or evict members that will not return"));
     }
 
     static void payload(int bytes, int limit, int index) {

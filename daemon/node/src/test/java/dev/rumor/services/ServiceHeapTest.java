@@ -116,11 +116,12 @@ class ServiceHeapTest {
                 services.updateCheck(Rights.ALL, "suspended", CheckStatus.PASSING, ""),
                 ErrorCode.NOT_KNOWN,
                 "suspended");
-        // A write of the instance would delete its stored checks.
-        assertRefused(
-                services.maintenance(Rights.ALL, ChangeLog.NONE, "suspended", true, ""),
-                ErrorCode.QUOTA,
-                "the limit for its heap");
+        // A write of the instance would delete its stored checks, so only the notice has the maintenance.
+        services.maintenance(Rights.ALL, ChangeLog.NONE, "suspended", true, "").join();
+        assertThat(notice.get().items()).extracting(HealthNotice.Item::state).contains(HealthNotice.State.MAINTENANCE);
+        onExecutor(
+                () -> assertThat(store.stored().get("suspended").orElseThrow().checks())
+                        .noneMatch(check -> check.state().isMaintenance()));
 
         mapHas("suspended", Optional.empty());
         await().until(() -> !notice.get().isUnchecked());

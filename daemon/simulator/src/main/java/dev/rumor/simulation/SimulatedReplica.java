@@ -8,6 +8,7 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.time.EventQueue;
 import dev.rumor.state.Replica;
@@ -162,7 +163,7 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
             unanswered.put(next.request(), next.record());
             simulation.observers().broadcastRequested(host, next.request(), 1);
             Run.Draft draft = new Run.Draft(
-                    List.of(next.record().encode()), next.record().clusterVersion(), replica.freesSpace(next.record()));
+                    List.of(next.record().encode()), ClusterVersion.LOWEST, replica.freesSpace(next.record()));
             process.handle(new Event.BroadcastRequested(next.request(), draft, next.quorum(), wallMillis()));
         }
     }

@@ -99,7 +99,7 @@ final class KeyWriter {
                     ErrorCode.NOT_READY, "the disk of this node hangs: it does not finish saving the keys"));
             return () -> {};
         }
-        return append(replica.prepare(drafts, by.attributes()), ClusterVersion.V0_2, by, wait, callback);
+        return append(replica.prepare(drafts, by.attributes()), ClusterVersion.LOWEST, by, wait, callback);
     }
 
     /// Appends a record of the replica, for which no client waits.
@@ -109,7 +109,7 @@ final class KeyWriter {
 
     /// The callback succeeds when the map has applied the record.
     void append(Preparation prepared, Callback<Acknowledgement> callback) {
-        append(prepared, ClusterVersion.V0_2, callback);
+        append(prepared, ClusterVersion.LOWEST, callback);
     }
 
     /// @param needed the node raises the cluster version to this one, or refuses the record

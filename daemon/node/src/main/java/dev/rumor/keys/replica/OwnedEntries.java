@@ -319,7 +319,7 @@ public final class OwnedEntries {
         keys.writer()
                 .append(
                         replica.prepare(drafts, Attributes.NONE),
-                        ClusterVersion.V0_2,
+                        ClusterVersion.LOWEST,
                         Authorship.NONE,
                         wait,
                         completing(result));

@@ -90,13 +90,11 @@ public final class RecordCodec {
                 .setTopic(hasRoom ? author : "")
                 .setPayload(UnsafeByteOperations.unsafeWrap(payload))
                 .build());
-        // Release 0.2 skips a larger payload.
-        ClusterVersion forSize = payload.length > Settings.MAX_PAYLOAD ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
         String firstKey =
                 record.changes().isEmpty() ? "" : record.changes().getFirst().key();
         boolean isInternal =
                 SystemKeys.isOwned(firstKey) || SystemKeys.isExternal(firstKey) || RolloutKeys.contains(firstKey);
-        return new Run.Draft(List.of(encoded), record.clusterVersion().max(forSize), false, isInternal);
+        return new Run.Draft(List.of(encoded), ClusterVersion.LOWEST, false, isInternal);
     }
 
     /// Lets a change of the keys have this payload, even if the limit of the node is lower.

@@ -1,28 +1,23 @@
 package dev.rumor.state.entry;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import org.jspecify.annotations.NullMarked;
 
 /// The encodings of records, snapshots and the messages of a [MapSync]. Each begins with the number of its format.
 ///
-/// A node uses the oldest format that can express the content. Content that needs [#TAGGED] exists only on nodes
-/// whose cluster version allows it, so older releases can decode everything that they receive or find on their
-/// disk.
+/// A node uses the oldest format that can express the content.
 @NullMarked
 public enum Format {
     /// The fields have fixed positions.
-    POSITIONAL(1, ClusterVersion.V0_2),
+    POSITIONAL(1),
 
     /// The same, but each record, change, entry, item of a snapshot, and message ends with [Attributes]. New fields
     /// therefore need no new format. It also allows [SystemKeys].
-    TAGGED(2, ClusterVersion.V0_3);
+    TAGGED(2);
 
     public final int number;
-    public final ClusterVersion clusterVersion;
 
-    Format(int number, ClusterVersion clusterVersion) {
+    Format(int number) {
         this.number = number;
-        this.clusterVersion = clusterVersion;
     }
 
     static Format of(long number) throws InvalidStateException {

@@ -1,6 +1,5 @@
 package dev.rumor.state.entry;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,13 +30,6 @@ public record StateRecord(long timestamp, List<Change> changes, Attributes attri
 
     public StateRecord(long timestamp, List<Change> changes) {
         this(timestamp, changes, Attributes.NONE);
-    }
-
-    /// The oldest version that can decode and obey this record.
-    public ClusterVersion clusterVersion() {
-        boolean isNew = !changes.isEmpty()
-                && SystemKeys.needsVersion04(changes.getFirst().key());
-        return isNew ? ClusterVersion.V0_4 : format().clusterVersion;
     }
 
     public boolean hasNoValues() {

@@ -37,11 +37,6 @@ public final class SystemKeys {
         return key.startsWith(PREFIX + EXTERNAL);
     }
 
-    /// Whether release 0.3 would store the entry, but not obey it.
-    public static boolean needsVersion04(String key) {
-        return isRule(key) || isExternal(key);
-    }
-
     /// Whether the key belongs to another member than the writer of the entry.
     public static boolean hasWrongWriter(KeyEntry entry) {
         return isOwned(entry.key())

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.apply.LocalWrites;
 import dev.rumor.state.entry.Attributes;
@@ -104,7 +103,7 @@ class TaggedFormatTest {
     }
 
     @Test
-    void only_new_content_needs_the_new_cluster_version() {
+    void only_new_content_needs_the_tagged_format() {
         LocalWrites writes = new LocalWrites(new StateMap(), TestNode.LIMITS);
         Draft plain = Draft.put("k", new byte[1]);
         List<Preparation> prepared = List.of(
@@ -113,8 +112,8 @@ class TaggedFormatTest {
                 writes.prepare(List.of(plain.with(Attributes.NONE.withFlags(1))), Attributes.NONE, 1),
                 writes.prepare(List.of(Draft.delete(SystemKeys.of("s"))), Attributes.NONE, 1));
         assertThat(prepared)
-                .extracting(each -> ((Preparation.Ready) each).record().clusterVersion())
-                .containsExactly(ClusterVersion.V0_2, ClusterVersion.V0_3, ClusterVersion.V0_3, ClusterVersion.V0_3);
+                .extracting(each -> ((Preparation.Ready) each).record().encode()[0])
+                .containsExactly((byte) 1, (byte) 2, (byte) 2, (byte) 2);
     }
 
     @Test
