@@ -26,7 +26,7 @@ record BackupDownload(Connection connection) {
         MessageDigest received = Sha256.newDigest();
         BackupReply part;
         do {
-            part = VersionExchange.requiring("backups", connection.address(), this::receive);
+            part = connection.next(ClientReply.AnsweredCase.BACKUP, false, ClientReply::getBackup);
             byte[] data = part.getData().toByteArray();
             received.update(data);
             file.write(data);
@@ -38,10 +38,6 @@ record BackupDownload(Connection connection) {
                     "the backup was damaged on its way from " + connection.address() + ": checksum mismatch");
         }
         return summary;
-    }
-
-    private BackupReply receive() {
-        return connection.next(ClientReply.AnsweredCase.BACKUP, false, ClientReply::getBackup);
     }
 
     private static BackupSummary fromProtobuf(BackupEnd end) {

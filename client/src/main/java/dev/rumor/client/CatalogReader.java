@@ -25,7 +25,7 @@ final class CatalogReader implements AutoCloseable {
         List<T> all = new ArrayList<>();
         CatalogReply part;
         do {
-            part = VersionExchange.requiring("services", connection.address(), this::receive);
+            part = connection.next(ClientReply.AnsweredCase.CATALOG, true, ClientReply::getCatalog);
             try {
                 all.addAll(decode.apply(part));
             } catch (IllegalArgumentException invalid) {
@@ -34,10 +34,6 @@ final class CatalogReader implements AutoCloseable {
             }
         } while (!part.getComplete());
         return List.copyOf(all);
-    }
-
-    private CatalogReply receive() {
-        return connection.next(ClientReply.AnsweredCase.CATALOG, true, ClientReply::getCatalog);
     }
 
     @Override

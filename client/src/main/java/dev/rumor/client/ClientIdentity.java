@@ -2,7 +2,7 @@ package dev.rumor.client;
 
 import org.jspecify.annotations.NullMarked;
 
-/// How a client appears among the users of the keys that it reads. Daemons before release 0.4 note no users.
+/// How a client appears among the users of the keys that it reads.
 ///
 /// @param name the name of the program, which the daemon can shorten; may be empty
 /// @param isInspecting whether the client only looks at values. Its reads neither make its host a user of the keys

@@ -55,14 +55,12 @@ final class Connection implements AutoCloseable {
     private final DataInputStream in;
     private final OutputStream out;
     private final ReentrantLock sendLock = new ReentrantLock();
-    private volatile boolean hasExchangedVersions;
 
     /// Whether the daemon ends a temporary consumer or job soon after this connection.
     private volatile boolean standsForProcess;
 
-    private volatile boolean runsRelease02;
-    private volatile boolean isBeforeRelease05;
-    private volatile VersionsReply versions = VersionsReply.getDefaultInstance();
+    /// Null until the daemon has answered the first request.
+    private volatile VersionsReply versions;
 
     /// @param socket the TCP or Unix socket; [#close] uses it, because a TLS socket waits for blocked writers
     /// @param data the same socket, or the TLS socket on top of it
@@ -161,16 +159,6 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /// Until then, [#awaitData] can be true although only the answer to the first request has arrived.
-    boolean hasExchangedVersions() {
-        return hasExchangedVersions;
-    }
-
-    /// Known after the first reply.
-    boolean runsRelease02() {
-        return runsRelease02;
-    }
-
     /// Blocks if the daemon has stopped reading.
     void send(List<ClientRequest> requests) throws IOException {
         int size = 0;
@@ -233,86 +221,42 @@ final class Connection implements AutoCloseable {
     ///
     /// @param extraTime added to the timeout, for requests that take longer
     ClientReply receive(Duration extraTime) {
-        ClientReply reply = receiveFrame(extraTime);
-        if (hasExchangedVersions || reply.getId() != VersionExchange.FIRST_REQUEST) {
-            return reply;
-        }
-        noteVersions(reply);
+        awaitVersions();
         return receiveFrame(extraTime);
     }
 
-    private void noteVersions(ClientReply reply) {
-        VersionExchange.check(address, reply);
-        versions = reply.getVersions();
-        runsRelease02 = !reply.hasVersions();
-        isBeforeRelease05 = runsRelease02 || reply.getVersions().getDaemon().matches("0\\.[0-4]\\..*");
-        hasExchangedVersions = true;
-    }
-
-    /// Waits for the answer to the first request, and closes the connection if this fails.
-    void awaitVersions() {
+    /// Waits for the answer to the first request, unless it has arrived. Closes the connection if this fails.
+    VersionsReply awaitVersions() {
         try {
-            ClientReply reply = receiveFrame(Duration.ZERO);
-            noteVersions(
-                    reply.getId() == VersionExchange.FIRST_REQUEST
-                            ? reply
-                            : checkReply(reply, ClientReply.AnsweredCase.VERSIONS));
+            if (versions == null) {
+                versions = VersionExchange.check(address, receiveFrame(Duration.ZERO));
+            }
+            return versions;
         } catch (RumorException e) {
             close();
             throw e;
         }
     }
 
-    /// Known after the first reply.
-    boolean isBeforeRelease05() {
-        return isBeforeRelease05;
-    }
-
-    /// Call this before a request with fields that an earlier daemon would ignore. Closes the connection if it fails.
-    void requireRelease06(String feature) {
-        if (!hasExchangedVersions) {
-            awaitVersions();
-        }
-        if (VersionExchange.isBeforeRelease06(versions.getDaemon())) {
-            close();
-            throw VersionExchange.lacks(feature, address);
-        }
-    }
-
     /// Call this before a read. Closes the connection if the daemon cannot state the keys that the reader trusts.
     void requireSupport(TrustedOrigins origins) {
-        if (origins.keys().isEmpty()) {
-            return;
-        } else if (!hasExchangedVersions) {
-            awaitVersions();
-        }
-        if (!versions.getSignsRecords()) {
+        if (!origins.keys().isEmpty() && !awaitVersions().getSignsRecords()) {
             close();
-            throw VersionExchange.lacksKeys(address, versions);
+            throw RumorException.failed("cannot trust the key of an origin: " + address
+                    + " runs without security, so no record has a signature; give the cluster a secret, or trust a"
+                    + " name");
         }
     }
 
-    /// Known after the first reply.
-    boolean isBeforeRelease07() {
-        return VersionExchange.isBeforeRelease07(versions.getDaemon());
-    }
-
-    /// Call this after the first reply. Closes the connection if an earlier daemon would ignore that the process is
-    /// temporary.
-    void requireSupport(ClientProcess process) {
-        if (process.isTemporary() && isBeforeRelease07()) {
-            close();
-            throw VersionExchange.lacks("temporary consumers and jobs", address);
-        }
+    /// Call this before the process starts a consumer or a job. An older daemon then gets no such request.
+    void standFor(ClientProcess process) {
+        awaitVersions();
         standsForProcess = process.isTemporary() && process.place().isEmpty();
     }
 
-    /// Known after the first reply. Closes the connection if the daemon does not know jobs.
-    LocalHost requireHost() {
-        if (!versions.hasHost()) {
-            close();
-        }
-        return VersionExchange.host(address, versions);
+    LocalHost host() {
+        VersionsReply.Host host = awaitVersions().getHost();
+        return new LocalHost(host.getName(), host.getTagsMap());
     }
 
     private ClientReply receiveFrame(Duration extraTime) {
@@ -400,7 +344,7 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /// A daemon of release 0.2 sends no error code, and a later one can send an unknown code.
+    /// A later daemon can send an error code that this client does not know.
     private static ErrorCode errorCode(Failure failure) {
         for (ErrorCode each : ErrorCode.values()) {
             if (each.label().equals(failure.getError())) {

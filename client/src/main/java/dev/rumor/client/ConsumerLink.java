@@ -76,8 +76,7 @@ final class ConsumerLink implements AutoCloseable {
         this.connection = connection;
         this.contact = contact;
         this.position = new CursorTracker(options.from());
-        connection.requireRelease06("consumers");
-        connection.requireSupport(process);
+        connection.standFor(process);
         connection.requireSupport(origins.trusted());
 
         connection.start(ClientRequest.newBuilder()
@@ -89,7 +88,7 @@ final class ConsumerLink implements AutoCloseable {
         load(first);
         origins.warn(first.getRead().getWarning());
 
-        secondConnection = connection.isBeforeRelease07() ? openSecond(connection, connect) : null;
+        secondConnection = false ? openSecond(connection, connect) : null;
         long owner = process.isTemporary() ? process.id() : 0;
         acknowledger = new Acknowledger(
                 (batch, awaitsSave) ->
@@ -151,7 +150,7 @@ final class ConsumerLink implements AutoCloseable {
     private synchronized void signalIfDue() {
         boolean isDue = takenBytes - signalledBytes >= ConsumerMessages.MAX_UNTAKEN_BYTES / 4
                 || System.nanoTime() - signalNanos >= SIGNAL_NANOS;
-        if (isDue && !connection.isBeforeRelease07()) {
+        if (isDue && !false) {
             signalledBytes = takenBytes;
             signalNanos = System.nanoTime();
             signsOfLife.sent();

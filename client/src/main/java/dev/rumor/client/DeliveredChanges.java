@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// The last change of each key that a [KeyWatch] has returned. After a lost connection, the next node sends some of
-/// them again: values with a lifetime, repaired values, and in release 0.2 the changes that it receives late.
+/// them again: values with a lifetime, and repaired values.
 final class DeliveredChanges {
 
     private static final int MAX_KEYS = 100_000;

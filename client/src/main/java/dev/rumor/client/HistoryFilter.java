@@ -2,9 +2,7 @@ package dev.rumor.client;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// Selects writes among those of a [HistoryQuery].
@@ -38,19 +36,5 @@ public record HistoryFilter(Instant since, Optional<String> author) {
     public boolean matches(Instant time, Optional<Author> writer) {
         return (since.equals(Instant.EPOCH) || !time.isBefore(since))
                 && (author.isEmpty() || author.equals(writer.map(Author::name)));
-    }
-
-    /// Filters on the side of the client, because daemons before release 0.5 ignore the filter of a request.
-    ///
-    /// @param pages reads the page with this [HistoryQuery#page]
-    HistoryPage read(String first, Function<String, HistoryPage> pages) {
-        for (HistoryPage page = pages.apply(first); ; page = pages.apply(page.next())) {
-            List<HistoryEntry> entries = page.entries().stream()
-                    .filter(each -> matches(each.value().time(), each.author()))
-                    .toList();
-            if (!entries.isEmpty() || page.next().isEmpty()) {
-                return new HistoryPage(entries, page.next(), page.begins().filter(time -> !time.isBefore(since)));
-            }
-        }
     }
 }

@@ -10,7 +10,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Optional;
 
 /// Receives keys and their changes from one daemon. It has its own connection, so that a slow reader does not
 /// delay other requests.
@@ -37,10 +36,8 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     /// Can be called on any thread, after the first reply.
     void report(GateReport.Builder report) {
         try {
-            if (!connection.runsRelease02()) {
-                connection.send(
-                        List.of(ClientRequest.newBuilder().setGate(report).build()));
-            }
+
+            connection.send(List.of(ClientRequest.newBuilder().setGate(report).build()));
         } catch (IOException lost) {
             // The reading thread reconnects, and the application then reports the next cursor.
         }
@@ -72,9 +69,9 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
                 value, attributes.isEmpty() ? KeyAttributes.NONE : attributes.getOrDefault(value, KeyAttributes.NONE));
     }
 
-    /// The `WatchReply.readable` of the last event. Empty if the daemon is too old to name these parts.
-    Optional<List<String>> readable() {
-        return connection.isBeforeRelease05() ? Optional.empty() : Optional.of(readable);
+    /// The `WatchReply.readable` of the last event.
+    List<String> readable() {
+        return readable;
     }
 
     boolean isOutOfContact() {

@@ -51,9 +51,6 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     private List<String> returnedReadable = List.of();
 
-    /// Whether the cursor comes from an older node, and so does not say that the client lacks some keys.
-    private boolean cursorLacksRights;
-
     /// Null unless this is the watch of a job.
     private WatchRequest.Job job;
 
@@ -197,14 +194,14 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     private KeyReader start(Connection connection) {
         prepare.accept(connection);
         // The next node may lack the changes after the cursor, and would then never replace them.
-        position = isPastCursor || cursorLacksRights ? new CursorTracker("") : position;
+        position = isPastCursor ? new CursorTracker("") : position;
         String cursor = position.cursor();
         // Without a cursor, the node sends all values again, but not the keys that were deleted in the meantime.
         needsReset = hasStarted && cursor.isEmpty();
         WatchRequest.Builder request =
                 WatchRequest.newBuilder().setPrefix(prefix).setAfter(cursor).setCursorSuffixes(true);
         if (job != null) {
-            host = connection.requireHost();
+            host = connection.host();
             scopes.connected(connection);
             request.setJob(job);
             if (job.getPrefixesCount() == 0) {
@@ -235,9 +232,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         needsReset = false;
         if (event instanceof KeyEvent.Live live) {
             position.update(live.cursor());
-            Optional<List<String>> named = reconnector.current().readable();
-            readable = named.orElse(readable);
-            cursorLacksRights = named.isEmpty() && !readable.isEmpty();
+            readable = reconnector.current().readable();
         }
         isPastCursor = event instanceof KeyEvent.Conflict ? isPastCursor : !(event instanceof KeyEvent.Live);
         receivedAttributes = event instanceof KeyEvent.Changed changed
@@ -276,8 +271,8 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     }
 
     /// The parts of the prefix that the client may get, at the last [KeyEvent.Live] that [#next] has returned. Keys
-    /// outside of them can exist, also after a [KeyEvent.Reset]. A node before release 0.5 does not name these
-    /// parts. A job may get all keys of a prefix that starts with one of the parts.
+    /// outside of them can exist, also after a [KeyEvent.Reset]. A job may get all keys of a prefix that starts
+    /// with one of the parts.
     public List<String> readablePrefixes() {
         if (!returnedReadable.isEmpty()) {
             return returnedReadable;

@@ -73,6 +73,7 @@ final class PendingRequests implements AutoCloseable {
     /// The reason why the connection has ended; null while the connection is open.
     private RumorException failure;
 
+    /// @param connection must have exchanged the versions
     PendingRequests(Connection connection) {
         this.connection = connection;
     }
@@ -82,15 +83,18 @@ final class PendingRequests implements AutoCloseable {
         return this;
     }
 
+    LocalHost host() {
+        return connection.host();
+    }
+
     private static void startThread(Runnable task, String name) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         thread.start();
     }
 
-    /// Whether a new request would certainly fail. No thread reads an idle connection, so this method looks for
-    /// its end.
-    /// The connection must have exchanged the versions.
+    /// Whether a new request would certainly fail. No thread reads an idle connection, so this method looks for its
+    /// end.
     boolean isLost() {
         lock.lock();
         try {
@@ -137,8 +141,7 @@ final class PendingRequests implements AutoCloseable {
     /// Like [#send], for a caller that waits for the reply anyway. The reply has often arrived when this method
     /// returns.
     CompletableFuture<ClientReply> call(ClientRequest.Builder request, Duration extraTime) {
-        CompletableFuture<ClientReply> reply =
-                send(request, extraTime, connection.hasExchangedVersions() && !isVirtualThread(), step -> {});
+        CompletableFuture<ClientReply> reply = send(request, extraTime, !isVirtualThread(), step -> {});
         if (receivingCaller == Thread.currentThread()) {
             try {
                 failOnError(() -> {

@@ -55,20 +55,12 @@ final class RecordReader implements AutoCloseable {
                 .addAllOrigins(origins.trusted().all());
         options.topic().ifPresent(request::setTopic);
         if (!topics.equals(TopicPatterns.ALL)) {
-            connection.requireRelease06("patterns of topics");
             request.addAllTopics(topics.patterns());
-        }
-        if (contact.hasListener()) {
-            connection.requireRelease06("reports of its contact");
         }
         connection.requireSupport(origins.trusted());
 
         connection.start(ClientRequest.newBuilder().setRead(request.setCursorSuffixes(true)));
         return new RecordReader(connection, request, contact, origins);
-    }
-
-    Connection connection() {
-        return connection;
     }
 
     boolean hasNext() {

@@ -1,7 +1,6 @@
 package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
-import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.OriginKeys;
 import dev.rumor.client.security.Token;
@@ -99,12 +98,6 @@ public final class RumorClient implements AutoCloseable {
 
     private PendingRequests connectionOfSequence;
 
-    /// Whether the daemon itself refuses the broadcasts of a sequence that follow a failed one.
-    private boolean daemonStopsSequence;
-
-    private volatile boolean knowsConsumers;
-    private volatile boolean hasRelease07;
-
     private RumorClient(Address address, ConnectOptions options, ClientIdentity identity, boolean reconnects) {
         this.reconnects = reconnects;
         this.address = address;
@@ -117,11 +110,12 @@ public final class RumorClient implements AutoCloseable {
         return Connection.open(address, options, identity);
     }
 
-    /// The unread answer about the versions would hide the end of an idle connection.
     private PendingRequests startRequests() {
         Connection connection = open();
-        if (reconnects) {
+        try {
             connection.awaitVersions();
+        } catch (RumorException e) {
+            throw e.withoutEffect();
         }
         return new PendingRequests(connection).start();
     }
@@ -142,7 +136,8 @@ public final class RumorClient implements AutoCloseable {
     /// the one on this host, with the token in `RUMOR_TOKEN_FILE`. After a lost connection, the next request
     /// connects again.
     ///
-    /// @throws RumorException if the daemon cannot be reached, is not trusted, or refuses the credentials
+    /// @throws RumorException if the daemon cannot be reached, is not trusted, is too old, or refuses the
+    ///     credentials
     /// @throws IllegalArgumentException if a variable is invalid
     public static RumorClient connect() {
         return connect(System.getenv());
@@ -174,7 +169,8 @@ public final class RumorClient implements AutoCloseable {
         return connect(address, ConnectOptions.of(timeout));
     }
 
-    /// @throws RumorException if the daemon cannot be reached, is not trusted, or refuses the credentials
+    /// @throws RumorException if the daemon cannot be reached, is not trusted, is too old, or refuses the
+    ///     credentials
     public static RumorClient connect(Address address, ConnectOptions options) {
         return connect(address, options, ClientIdentity.UNNAMED);
     }
@@ -235,8 +231,7 @@ public final class RumorClient implements AutoCloseable {
     }
 
     /// Like [#broadcastAsync(String, List, Wait)], but after one call of this method has failed, all later ones of
-    /// this client fail too. So no record is stored after a refused one. If the daemon runs release 0.2, each call
-    /// first waits for the result of the previous one.
+    /// this client fail too. So no record is stored after a refused one.
     public CompletableFuture<Acknowledgement> broadcastInSequence(String topic, List<byte[]> payloads, Wait wait) {
         Arguments.allRequired(payloads, "payloads");
         ClientRequest.Builder request = broadcastRequest(topic, payloads, wait);
@@ -256,10 +251,7 @@ public final class RumorClient implements AutoCloseable {
 
     /// A daemon knows only the failures on the same connection.
     private void awaitTurnInSequence(PendingRequests connection) {
-        if (lastInSequence == null) {
-            daemonStopsSequence = await(connection.call(VersionExchange.request(), Duration.ZERO))
-                    .hasVersions();
-        } else if (!daemonStopsSequence || lastInSequence.isDone() || connection != connectionOfSequence) {
+        if (lastInSequence != null && (lastInSequence.isDone() || connection != connectionOfSequence)) {
             try {
                 await(lastInSequence);
             } catch (RumorException e) {
@@ -439,7 +431,7 @@ public final class RumorClient implements AutoCloseable {
     public void endProcess(ClientProcess process) {
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getEndProcessBuilder().setProcess(process.id());
-        consumerRequest(request, AnsweredCase.END_PROCESS);
+        clusterRequest(request, AnsweredCase.END_PROCESS);
     }
 
     /// Broadcasts one record, and waits until each consumer of its topic has handled it, or cannot handle it any more.
@@ -451,17 +443,11 @@ public final class RumorClient implements AutoCloseable {
     /// ```
     ///
     /// @param within 1 ms to 24 h
-    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if a member runs a release before 0.6
     public Handling broadcastHandled(String topic, byte[] payload, Duration within) {
         Arguments.required(payload, "payload");
         ClientRequest.Builder request = broadcastRequest(topic, List.of(payload), Wait.local());
         request.getBroadcastBuilder()
                 .setHandledWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
-        knowsConsumers =
-                knowsConsumers || !VersionExchange.isBeforeRelease06(versions().daemon());
-        if (!knowsConsumers) {
-            throw VersionExchange.lacks("consumers", address);
-        }
         BroadcastReply reply = request(request, within, AnsweredCase.BROADCAST).getBroadcast();
         return new Handling(
                 new RecordId(reply.getOrigin(), reply.getFirst()), ConsumerMessages.fromProtobuf(reply.getHandling()));
@@ -491,17 +477,7 @@ public final class RumorClient implements AutoCloseable {
 
     private Handling awaitHandling(RecordId id, HandlingRequest.Builder request, Duration within) {
         request.setWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
-        requireRelease07("a wait for a stored record");
         return handling(id, request);
-    }
-
-    /// Call this before a request with fields that an earlier daemon would ignore.
-    private void requireRelease07(String feature) {
-        hasRelease07 =
-                hasRelease07 || !VersionExchange.isBeforeRelease07(versions().daemon());
-        if (!hasRelease07) {
-            throw VersionExchange.lacks(feature, address);
-        }
     }
 
     private Handling handling(RecordId id, HandlingRequest.Builder asked) {
@@ -509,8 +485,7 @@ public final class RumorClient implements AutoCloseable {
                 .setHandling(
                         asked.setOrigin(Arguments.required(id, "id").origin()).setNumber(id.number()));
         Duration limit = RequestLimits.MAX_WAIT.plusMillis(asked.getWithinMs());
-        ClientReply reply =
-                VersionExchange.requiring("consumers", address, () -> request(request, limit, AnsweredCase.HANDLING));
+        ClientReply reply = request(request, limit, AnsweredCase.HANDLING);
         return new Handling(id, ConsumerMessages.fromProtobuf(reply.getHandling()));
     }
 
@@ -521,7 +496,7 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getConsumersBuilder().setHost(Arguments.required(host, "host"));
         return ConsumerMessages.fromProtobuf(
-                consumerRequest(request, AnsweredCase.CONSUMERS).getConsumers());
+                clusterRequest(request, AnsweredCase.CONSUMERS).getConsumers());
     }
 
     /// Removes a consumer of this client, or as an admin any consumer. Returns the members that had it, and fails if
@@ -534,7 +509,7 @@ public final class RumorClient implements AutoCloseable {
         request.getRemoveConsumerBuilder()
                 .setName(Arguments.required(name, "name"))
                 .setHost(Arguments.required(host, "host"));
-        return List.copyOf(consumerRequest(request, AnsweredCase.REMOVE_CONSUMER)
+        return List.copyOf(clusterRequest(request, AnsweredCase.REMOVE_CONSUMER)
                 .getRemoveConsumer()
                 .getHostsList());
     }
@@ -545,11 +520,10 @@ public final class RumorClient implements AutoCloseable {
     ///
     /// @param host as in [#consumers]
     public List<String> dismissFailures(String name, String host) {
-        requireRelease07("findings about failed records");
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getDismissBuilder().setName(Arguments.required(name, "name")).setHost(Arguments.required(host, "host"));
         return List.copyOf(
-                consumerRequest(request, AnsweredCase.DISMISS).getDismiss().getHostsList());
+                clusterRequest(request, AnsweredCase.DISMISS).getDismiss().getHostsList());
     }
 
     /// Returns the jobs of `rumor apply` whose keys this client may get or set, sorted by host and name.
@@ -559,7 +533,7 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getJobsBuilder().setHost(Arguments.required(host, "host"));
         return JobMessages.fromProtobuf(
-                consumerRequest(request, AnsweredCase.JOBS).getJobs());
+                clusterRequest(request, AnsweredCase.JOBS).getJobs());
     }
 
     /// Waits until each job that uses one of these keys has applied the values that the daemon has now, or has
@@ -585,8 +559,7 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder().setAwaitJobs(keys);
         Duration limit = within.plus(RequestLimits.MAX_WAIT);
         return ConsumerMessages.fromProtobuf(
-                VersionExchange.requiring("consumers", address, () -> request(request, limit, AnsweredCase.AWAIT_JOBS))
-                        .getAwaitJobs());
+                request(request, limit, AnsweredCase.AWAIT_JOBS).getAwaitJobs());
     }
 
     /// Makes the daemon forget the jobs of this client that these files no longer define. Returns false if one of them
@@ -594,9 +567,7 @@ public final class RumorClient implements AutoCloseable {
     public boolean retainJobs(JobFiles files, ClientProcess process) {
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setRetainJobs(JobMessages.toProtobuf(files).toBuilder().setProcess(process.toProtobuf()));
-        return consumerRequest(request, AnsweredCase.RETAIN_JOBS)
-                .getRetainJobs()
-                .getComplete();
+        return clusterRequest(request, AnsweredCase.RETAIN_JOBS).getRetainJobs().getComplete();
     }
 
     /// For a process without an id. This method is internal, and can change in any release.
@@ -608,7 +579,7 @@ public final class RumorClient implements AutoCloseable {
     /// release.
     public RestartRequest.Reply restart(RestartRequest step) {
         ClientRequest.Builder request = ClientRequest.newBuilder().setRestart(JobMessages.toProtobuf(step));
-        RestartReply reply = restartRequest(request, AnsweredCase.RESTART).getRestart();
+        RestartReply reply = clusterRequest(request, AnsweredCase.RESTART).getRestart();
         return new RestartRequest.Reply(reply.getReady(), reply.getHasTurn(), reply.getDescription());
     }
 
@@ -617,7 +588,7 @@ public final class RumorClient implements AutoCloseable {
     public List<String> restartingInstances(String service, Pacing pacing) {
         ClientRequest.Builder request = ClientRequest.newBuilder().setRestart(JobMessages.toProtobuf(service, pacing));
         return List.copyOf(
-                restartRequest(request, AnsweredCase.RESTART).getRestart().getRestartingList());
+                clusterRequest(request, AnsweredCase.RESTART).getRestart().getRestartingList());
     }
 
     /// Lets the jobs that restart a service do so without turns and draining for one minute, and returns their hosts.
@@ -628,17 +599,7 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getSkipTurnsBuilder().setService(Arguments.required(service, "service"));
         return List.copyOf(
-                restartRequest(request, AnsweredCase.SKIP_TURNS).getSkipTurns().getHostsList());
-    }
-
-    private ClientReply restartRequest(ClientRequest.Builder request, AnsweredCase expected) {
-        return VersionExchange.requiring(
-                "restarts in turns", address, () -> request(request, RequestLimits.MAX_WAIT, expected));
-    }
-
-    private ClientReply consumerRequest(ClientRequest.Builder request, AnsweredCase expected) {
-        return VersionExchange.requiring(
-                "consumers", address, () -> request(request, RequestLimits.MAX_WAIT, expected));
+                clusterRequest(request, AnsweredCase.SKIP_TURNS).getSkipTurns().getHostsList());
     }
 
     // --- keys and values
@@ -674,7 +635,6 @@ public final class RumorClient implements AutoCloseable {
     /// Like [#write(List, Wait)], and stores attributes with the values.
     ///
     /// @param attributes by key; other keys get none
-    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if there are attributes, and a member runs release 0.2
     public Acknowledgement write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
         return write(changes, attributes, "", wait);
     }
@@ -682,7 +642,6 @@ public final class RumorClient implements AutoCloseable {
     /// Like [#write(List, Wait)], and stores the reason for the write in the history.
     ///
     /// @param message at most 1,024 bytes; may be empty
-    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if there is a message, and the daemon runs release 0.2
     public Acknowledgement write(List<KeyChange> changes, String message, Wait wait) {
         return write(changes, Map.of(), message, wait);
     }
@@ -709,13 +668,6 @@ public final class RumorClient implements AutoCloseable {
         Arguments.required(attributes, "attributes");
         Arguments.allRequired(changes, "changes");
         Arguments.required(wait, "wait");
-        boolean hasFlags = attributes.values().stream().anyMatch(each -> each.flags() != 0);
-        if ((hasFlags || !message.isEmpty()) && versions().daemon().startsWith("0.2.")) {
-            throw RumorException.of(
-                    ErrorCode.NEEDS_UPGRADE,
-                    address + " runs Rumor 0.2, which cannot store " + (hasFlags ? "flags" : "messages")
-                            + "; upgrade the daemon");
-        }
         ClientRequest.Builder request =
                 ClientRequest.newBuilder().setWrite(KeyMessages.toProtobuf(changes, attributes, wait));
         if (isRestore || !message.isEmpty()) {
@@ -881,14 +833,11 @@ public final class RumorClient implements AutoCloseable {
     /// Like [#readHistory(HistoryQuery)], with only the writes that match. Use the same filter for all pages.
     public HistoryPage readHistory(HistoryQuery query, HistoryFilter filter) {
         Arguments.required(query, "query");
-        return Arguments.required(filter, "filter").read(query.page(), page -> readPage(query.page(page), filter));
-    }
-
-    private HistoryPage readPage(HistoryQuery query, HistoryFilter filter) {
+        Arguments.required(filter, "filter");
         ClientRequest.Builder request =
                 ClientRequest.newBuilder().setHistory(HistoryMessages.toProtobuf(query, filter));
         return HistoryMessages.fromProtobuf(
-                historyRequest(request, Duration.ZERO, AnsweredCase.HISTORY).getHistory());
+                request(request, Duration.ZERO, AnsweredCase.HISTORY).getHistory());
     }
 
     /// Returns the changes that [#revert(Revert)] would make, and writes nothing.
@@ -929,7 +878,7 @@ public final class RumorClient implements AutoCloseable {
     /// Like [#revert(Revert, String, Wait, Consumer)], and returns the skipped keys.
     ///
     /// @param skipUnknown whether the revert of a prefix leaves out the keys whose state at the time is unknown,
-    ///     instead of failing. A node before release 0.5 still fails
+    ///     instead of failing
     public RevertReport revert(
             Revert revert, boolean skipUnknown, String message, Wait wait, Consumer<RevertProgress> progress) {
         Arguments.required(message, "message");
@@ -954,8 +903,7 @@ public final class RumorClient implements AutoCloseable {
                         request,
                         wait.within(),
                         step -> progress.accept(HistoryMessages.fromProtobuf(step.getRevertProgress())));
-        ClientReply reply = VersionExchange.requiring(
-                "a history", address, () -> Connection.checkReply(await(answer), AnsweredCase.REVERT));
+        ClientReply reply = Connection.checkReply(await(answer), AnsweredCase.REVERT);
         return HistoryMessages.fromProtobuf(reply.getRevert(), wait);
     }
 
@@ -977,23 +925,18 @@ public final class RumorClient implements AutoCloseable {
         Arguments.required(wait, "wait");
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setPurge(HistoryMessages.purgeRequest(key, "", wait).setDeleteBroadcasts(deleteBroadcasts));
-        WriteReply reply =
-                historyRequest(request, wait.within(), AnsweredCase.WRITE).getWrite();
+        WriteReply reply = request(request, wait.within(), AnsweredCase.WRITE).getWrite();
         return new Purged(
                 RecordMessages.fromProtobuf(reply.getWritten(), wait),
                 reply.getErasure().getRemainsInList());
-    }
-
-    private ClientReply historyRequest(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {
-        return VersionExchange.requiring("a history", address, () -> request(request, extraTime, expected));
     }
 
     // --- services
 
     /// Adds or replaces an instance of a service on the daemon's member. It remains when this client is closed.
     public void register(ServiceDefinition service) {
-        ServiceMessages.missingFeature(Arguments.required(service, "service")).ifPresent(this::requireRelease04);
-        change(ServiceRequest.newBuilder().setRegister(ServiceMessages.toProtobuf(service)));
+        change(ServiceRequest.newBuilder()
+                .setRegister(ServiceMessages.toProtobuf(Arguments.required(service, "service"))));
     }
 
     /// Removes an instance of the daemon's member with its checks, and returns whether it existed.
@@ -1003,8 +946,7 @@ public final class RumorClient implements AutoCloseable {
 
     /// Adds or replaces a check of the instance [CheckDefinition#serviceId], or of the daemon's member.
     public void addCheck(CheckDefinition check) {
-        ServiceMessages.missingFeature(Arguments.required(check, "check")).ifPresent(this::requireRelease04);
-        change(ServiceRequest.newBuilder().setAddCheck(ServiceMessages.toProtobuf(check)));
+        change(ServiceRequest.newBuilder().setAddCheck(ServiceMessages.toProtobuf(Arguments.required(check, "check"))));
     }
 
     /// Returns whether the check existed.
@@ -1029,19 +971,9 @@ public final class RumorClient implements AutoCloseable {
         change(ServiceRequest.newBuilder().setMaintenance(ServiceMessages.maintenance(id, enabled, reason)));
     }
 
-    /// Release 0.2 refuses all services, but 0.3 would ignore the fields that it does not know.
-    private void requireRelease04(String feature) {
-        if (versions().daemon().startsWith("0.3.")) {
-            throw RumorException.of(
-                    ErrorCode.NEEDS_UPGRADE,
-                    address + " runs Rumor 0.3, which does not support " + feature + "; upgrade the daemon");
-        }
-    }
-
     private boolean change(ServiceRequest.Builder change) {
         ClientRequest.Builder request = ClientRequest.newBuilder().setService(change);
-        ClientReply reply = VersionExchange.requiring(
-                "services", address, () -> request(request, Duration.ZERO, AnsweredCase.SERVICE));
+        ClientReply reply = request(request, Duration.ZERO, AnsweredCase.SERVICE);
         return reply.getService().getExisted();
     }
 
@@ -1153,8 +1085,7 @@ public final class RumorClient implements AutoCloseable {
     public KeyUsage usage(String key, boolean isPrefix) {
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getUsageBuilder().setKey(Arguments.required(key, "key")).setPrefix(isPrefix);
-        ClientReply reply = VersionExchange.requiring(
-                "'rumor usage'", address, () -> request(request, RequestLimits.MAX_WAIT, AnsweredCase.USAGE));
+        ClientReply reply = clusterRequest(request, AnsweredCase.USAGE);
         return new KeyUsage(key, isPrefix, UsageMessages.hosts(reply.getUsage()));
     }
 
@@ -1169,8 +1100,7 @@ public final class RumorClient implements AutoCloseable {
                 .setPrefix(isPrefix)
                 .setClient(Arguments.required(client, "client"))
                 .setHost(Arguments.required(host, "host"));
-        ClientReply reply = VersionExchange.requiring(
-                "'rumor usage --forget'", address, () -> request(request, RequestLimits.MAX_WAIT, AnsweredCase.FORGET));
+        ClientReply reply = clusterRequest(request, AnsweredCase.FORGET);
         return List.copyOf(reply.getForget().getHostsList());
     }
 
@@ -1191,25 +1121,17 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private SchemaClient schemaClient() {
-        return new SchemaClient(address, (request, extraTime) -> request(request, extraTime, AnsweredCase.SCHEMA));
+        return new SchemaClient((request, extraTime) -> request(request, extraTime, AnsweredCase.SCHEMA));
     }
 
     // --- the cluster
 
-    /// Grants, lists and revokes access. This needs the right `admin` and the cluster version 0.5.
+    /// Grants, lists and revokes access. This needs the right `admin`.
     public AccessClient access() {
-        return new AccessClient(options.credentials(), access -> {
-            if (access.getStatementsList().stream()
-                    .anyMatch(each -> new AccessStatement(each.toByteArray()).revokesNode())) {
-                requireRelease07("the revocation of nodes");
-            }
-            ClientRequest.Builder request = ClientRequest.newBuilder().setAccess(access);
-            return VersionExchange.requiring(
-                            "'rumor access'",
-                            address,
-                            () -> request(request, RequestLimits.MAX_WAIT, AnsweredCase.ACCESS))
-                    .getAccess();
-        });
+        return new AccessClient(
+                options.credentials(),
+                access -> clusterRequest(ClientRequest.newBuilder().setAccess(access), AnsweredCase.ACCESS)
+                        .getAccess());
     }
 
     /// The members of the cluster, ordered by name, including the daemon itself.
@@ -1221,14 +1143,12 @@ public final class RumorClient implements AutoCloseable {
 
     /// Explains why the daemon considers a member present or absent.
     ///
-    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if no member has this name, and with
-    ///     [ErrorCode#NEEDS_UPGRADE] if the daemon runs a release before 0.4
+    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if no member has this name
     public MemberDiagnosis diagnose(String member) {
         return DiagnosisMessages.fromProtobuf(requestDiagnosis(member));
     }
 
-    /// The public key of a member, for `rumor tail --origin`. Empty without security, or if the daemon does not state
-    /// keys. Fails like [#diagnose].
+    /// The public key of a member, for `rumor tail --origin`. Empty without security. Fails like [#diagnose].
     public Optional<String> memberKey(String member) {
         return Optional.of(requestDiagnosis(member).getKey()).filter(key -> !key.isEmpty());
     }
@@ -1237,28 +1157,20 @@ public final class RumorClient implements AutoCloseable {
         Arguments.required(member, "member");
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setDiagnosis(DiagnosisRequest.newBuilder().setName(member));
-        ClientReply reply = VersionExchange.requiring(
-                "details of members", address, () -> request(request, Duration.ZERO, AnsweredCase.DIAGNOSIS));
+        ClientReply reply = request(request, Duration.ZERO, AnsweredCase.DIAGNOSIS);
         return reply.getDiagnosis();
     }
 
     /// Asks all members for their problems. This takes up to five seconds if a member does not answer.
-    ///
-    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if the daemon runs a release before 0.4
     public DoctorReport doctor() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setDoctor(DoctorRequest.getDefaultInstance());
-        ClientReply reply = VersionExchange.requiring(
-                "'rumor doctor'", address, () -> request(request, RequestLimits.MAX_WAIT, AnsweredCase.DOCTOR));
+        ClientReply reply = clusterRequest(request, AnsweredCase.DOCTOR);
         return DiagnosisMessages.fromProtobuf(reply.getDoctor());
     }
 
     /// The name and the tags in the settings of the daemon. Needs no right.
-    ///
-    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if the daemon does not know jobs
     public LocalHost localHost() {
-        ClientReply reply = VersionExchange.requiring(
-                "jobs", address, () -> request(VersionExchange.request(), Duration.ZERO, AnsweredCase.VERSIONS));
-        return VersionExchange.host(address, reply.getVersions());
+        return requests().host();
     }
 
     public Status status() {
@@ -1292,8 +1204,8 @@ public final class RumorClient implements AutoCloseable {
 
     /// Returns the versions of the daemon and of its cluster.
     public Versions versions() {
-        return VersionExchange.versions(
-                await(requests().call(VersionExchange.request(), Duration.ZERO)), this::members);
+        return StatusMessages.fromProtobuf(request(VersionExchange.request(), Duration.ZERO, AnsweredCase.VERSIONS)
+                .getVersions());
     }
 
     /// Returns which members have stored a record, as far as the daemon knows.
@@ -1350,6 +1262,11 @@ public final class RumorClient implements AutoCloseable {
     private EvictReply evict(EvictRequest.Builder evict) {
         return request(ClientRequest.newBuilder().setEvict(evict), RequestLimits.MAX_WAIT, AnsweredCase.EVICT)
                 .getEvict();
+    }
+
+    /// For a request whose answer can depend on other members.
+    private ClientReply clusterRequest(ClientRequest.Builder request, AnsweredCase expected) {
+        return request(request, RequestLimits.MAX_WAIT, expected);
     }
 
     private ClientReply request(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {

@@ -74,6 +74,13 @@ public final class RumorException extends RuntimeException {
         return new RumorException(Kind.TIMED_OUT, ErrorCode.OUTCOME_UNKNOWN, message, 0, false, null);
     }
 
+    /// This failure for a connection that has carried no request of the application.
+    RumorException withoutEffect() {
+        return code == ErrorCode.OUTCOME_UNKNOWN
+                ? new RumorException(kind, ErrorCode.UNREACHABLE, getMessage(), 0, temporary, getCause())
+                : this;
+    }
+
     public Kind kind() {
         return kind;
     }

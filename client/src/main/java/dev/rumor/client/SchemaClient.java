@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param exchange sends a request that can take some extra time, and returns its reply
 @NullMarked
-record SchemaClient(Address address, BiFunction<ClientRequest.Builder, Duration, ClientReply> exchange) {
+record SchemaClient(BiFunction<ClientRequest.Builder, Duration, ClientReply> exchange) {
 
     /// The daemon compiles a new rule, and checks the existing values.
     private static final Duration CHECKING = Duration.ofSeconds(15);
@@ -44,7 +44,6 @@ record SchemaClient(Address address, BiFunction<ClientRequest.Builder, Duration,
 
     private SchemaReply send(SchemaRequest.Builder request, Duration extraTime) {
         ClientRequest.Builder message = ClientRequest.newBuilder().setSchema(request);
-        return VersionExchange.requiring("schemas", address, () -> exchange.apply(message, extraTime))
-                .getSchema();
+        return exchange.apply(message, extraTime).getSchema();
     }
 }

@@ -10,7 +10,6 @@ import dev.rumor.proto.client.v2.MaintenanceChange;
 import dev.rumor.proto.client.v2.ServiceSpec;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// Converts the definitions of instances and checks.
@@ -109,28 +108,5 @@ public final class ServiceMessages {
                 .setEnabled(isEnabled)
                 .setReason(reason)
                 .build();
-    }
-
-    /// Names a feature that a daemon of release 0.3 would ignore or refuse.
-    static Optional<String> missingFeature(ServiceDefinition service) {
-        if (!service.taggedAddresses().isEmpty()) {
-            return Optional.of("tagged addresses");
-        } else if (!OlderServices.moreTags(service.tags()).isEmpty()) {
-            return Optional.of(OlderServices.MORE_TAGS);
-        }
-        return service.checks().stream()
-                .flatMap(check -> missingFeature(check).stream())
-                .findFirst();
-    }
-
-    static Optional<String> missingFeature(CheckDefinition check) {
-        if (!OlderServices.knows(check.kind().label())) {
-            return Optional.of(check.kind().label() + " checks");
-        } else if (check.usesTls() || !check.tlsServerName().isEmpty()) {
-            return Optional.of("these TLS options of checks");
-        } else if (check.followsRedirects()) {
-            return Optional.of("checks that follow redirects");
-        }
-        return check.hasThresholds() ? Optional.of("thresholds of checks") : Optional.empty();
     }
 }

@@ -150,11 +150,8 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
 
     /// Calls the listener when the node has no connection to another member, with the time since its last one, and
     /// with an empty value when it has one again. The calls occur during [#hasNext], within about two seconds.
-    ///
-    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if the node runs a release before 0.6
     public void onContactChange(Consumer<Optional<Duration>> listener) {
         Arguments.required(listener, "listener");
-        reconnector.current().connection().requireRelease06("reports of its contact");
         contact.setListener(listener);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Opens one watch, and reports to its node whether the application has applied the values. [RumorClient#doctor] shows
-/// a problem as a finding. A node before release 0.5 gets no reports.
+/// a problem as a finding.
 @NullMarked
 public final class WatchReporter implements AutoCloseable {
     private static final int INTERVAL_SECONDS = 10;
@@ -65,7 +65,6 @@ public final class WatchReporter implements AutoCloseable {
     /// @param job the name among the users of keys and the gates; 1 to 120 characters
     /// @param prefixes at most 256. Without any, the watch needs no right, and has one event for each connection
     /// @param isGate whether the job reports its [scope][KeyWatch#reportScope] and its results
-    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if the daemon does not know jobs
     public KeyWatch openJob(
             String job,
             List<String> prefixes,
@@ -129,13 +128,10 @@ public final class WatchReporter implements AutoCloseable {
 
     private void connected(Connection opened) {
         connection = null;
-        opened.awaitVersions();
-        opened.requireSupport(process);
-        if (!opened.isBeforeRelease05()) {
-            send(opened);
-            connection = opened;
-            reportNow(); // the sender has skipped a change since the first report
-        }
+        opened.standFor(process);
+        send(opened);
+        connection = opened;
+        reportNow(); // the sender has skipped a change since the first report
     }
 
     private void sendAll() {

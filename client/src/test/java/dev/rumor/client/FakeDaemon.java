@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
 import dev.rumor.client.security.UnknownNodeException;
+import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -93,7 +94,8 @@ public final class FakeDaemon implements AutoCloseable {
         handlers.put(ClientRequest.AskedCase.BROADCAST, this::store);
         handlers.put(ClientRequest.AskedCase.READ, this::read);
         handlers.put(ClientRequest.AskedCase.GATE, (request, client) -> {});
-        withVersions("0.3");
+        handlers.put(ClientRequest.AskedCase.WATCHER, (request, client) -> {});
+        withVersions(Release.CURRENT);
         handlers.put(
                 ClientRequest.AskedCase.STATUS,
                 (request, client) -> client.reply(
@@ -129,7 +131,7 @@ public final class FakeDaemon implements AutoCloseable {
 
     public FakeDaemon withVersions(String cluster, String... heldBackBy) {
         VersionsReply versions = VersionsReply.newBuilder()
-                .setDaemon("0.3.0")
+                .setDaemon(Release.CURRENT + ".0")
                 .setCluster(cluster)
                 .addAllHeldBackBy(List.of(heldBackBy))
                 .build();
@@ -137,6 +139,10 @@ public final class FakeDaemon implements AutoCloseable {
                 ClientRequest.AskedCase.VERSIONS,
                 (request, client) ->
                         client.reply(request, ClientReply.newBuilder().setVersions(versions)));
+    }
+
+    public static ClientReply.Builder versions(String daemon) {
+        return ClientReply.newBuilder().setVersions(VersionsReply.newBuilder().setDaemon(daemon));
     }
 
     public FakeDaemon withMaxPayload(int bytes) {

@@ -10,6 +10,7 @@ import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.MEMBERS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.READ;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.RECEIPTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.STATUS;
+import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.VERSIONS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import dev.rumor.client.RumorException.Kind;
+import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.MembersReply;
 import java.io.IOException;
@@ -168,7 +170,10 @@ class RumorClientTest {
     @Test
     void aCallbackCanWaitForTheDaemon() throws Exception {
         CountDownLatch attached = new CountDownLatch(1);
-        daemon.onConnect(connection -> waitFor(attached));
+        daemon.on(BROADCAST, (request, connection) -> {
+            waitFor(attached);
+            daemon.store(request, connection);
+        });
         daemon.withMaxPayload(3);
         try (RumorClient client = connect(LONG_TIMEOUT)) {
             CompletableFuture<Status> afterSuccess =
@@ -184,7 +189,10 @@ class RumorClientTest {
     @Test
     void aCallbackThatBlocksDoesNotDelayOthers() throws Exception {
         CountDownLatch attached = new CountDownLatch(1);
-        daemon.onConnect(connection -> waitFor(attached));
+        daemon.on(BROADCAST, (request, connection) -> {
+            waitFor(attached);
+            daemon.store(request, connection);
+        });
         try (RumorClient client = connect(LONG_TIMEOUT)) {
             CountDownLatch second = new CountDownLatch(1);
             CompletableFuture<Void> first =
@@ -288,7 +296,10 @@ class RumorClientTest {
     @Test
     void aDaemonThatDoesNotReadTimesOutDuringASend() {
         CountDownLatch finished = new CountDownLatch(1);
-        daemon.onConnect(connection -> waitFor(finished));
+        daemon.on(VERSIONS, (request, connection) -> {
+            connection.reply(request, FakeDaemon.versions(Release.CURRENT + ".0"));
+            waitFor(finished);
+        });
         try (RumorClient client = connect(SHORT_TIMEOUT)) {
             assertThat(failureOf(() -> client.broadcast("", new byte[8 << 20])).kind())
                     .isEqualTo(Kind.TIMED_OUT);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.security.OriginKeys;
 import dev.rumor.client.security.TrustedOrigins;
+import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
 import dev.rumor.proto.client.v2.VersionsReply;
@@ -39,9 +40,9 @@ class TrustedOriginsTest {
     }
 
     @Test
-    void aDaemonThatKnowsOnlyNamesGetsNoReadThatTrustsAKey() {
+    void aDaemonWithoutSecurityGetsNoReadThatTrustsAKey() {
         AtomicInteger reads = new AtomicInteger();
-        VersionsReply.Builder versions = VersionsReply.newBuilder().setDaemon("0.7.0");
+        VersionsReply.Builder versions = VersionsReply.newBuilder().setDaemon(Release.CURRENT + ".0");
         try (FakeDaemon daemon = FakeDaemon.start()
                         .on(
                                 AskedCase.VERSIONS,
@@ -52,7 +53,7 @@ class TrustedOriginsTest {
                             client.reply(request, FakeDaemon.emptyBatch(FakeDaemon.CURSOR));
                         });
                 RumorClient client = RumorClient.connect(daemon.address(), TIMEOUT)) {
-            String problem = "runs a release of Rumor that knows only names; upgrade the daemon";
+            String problem = "so no record has a signature; give the cluster a secret, or trust a name";
             assertThatThrownBy(() -> subscribe(daemon, "ops-1", KEY)).hasMessageEndingWith(problem);
             assertThatThrownBy(() ->
                             client.consume(ConsumerOptions.of("ops"), ClientProcess.UNKNOWN, keys(KEY), text -> {}))

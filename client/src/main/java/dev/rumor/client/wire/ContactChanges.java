@@ -17,10 +17,6 @@ public final class ContactChanges {
         listener = newListener;
     }
 
-    public boolean hasListener() {
-        return listener != null;
-    }
-
     /// One thread calls this method at a time.
     ///
     /// @param outOfContact empty while the node has contact

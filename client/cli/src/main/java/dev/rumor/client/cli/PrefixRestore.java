@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.BackupSummary;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
@@ -112,7 +111,7 @@ final class PrefixRestore {
             stdio.printError("nothing was restored");
             return ExitCode.FAILED;
         }
-        new KeyBatches(writeMethod(client), limits, stdio, options.prune() ? "restored or pruned" : "restored")
+        new KeyBatches(client::restore, limits, stdio, options.prune() ? "restored or pruned" : "restored")
                 .write(plan.changes(), message(backup), Wait.local());
         report(plan);
         return ExitCode.DONE;
@@ -135,21 +134,6 @@ final class PrefixRestore {
 
     private String skippedText() {
         return "skipping " + KeyWording.count(skipped) + " with --while-up or an expired --ttl";
-    }
-
-    /// A cluster that is held at the version 0.2 refuses messages, and only the node knows whether it is. The default
-    /// message must not prevent the restore.
-    private KeyBatches.WriteMethod writeMethod(RumorClient client) {
-        return (changes, attributes, message, wait) -> {
-            try {
-                return client.restore(changes, attributes, message, wait);
-            } catch (RumorException e) {
-                if (e.code() != ErrorCode.NEEDS_UPGRADE || !options.message().isEmpty()) {
-                    throw e;
-                }
-                return client.restore(changes, attributes, "", wait);
-            }
-        };
     }
 
     private String message(BackupSummary backup) {

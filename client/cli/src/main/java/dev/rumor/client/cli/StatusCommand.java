@@ -141,12 +141,10 @@ public final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    /// Empty if the record has no consumers, or if the release of the daemon has none.
+    /// Empty if the record has no consumers.
     private Optional<Handling> handling(RumorClient client) {
-        return client.versions().daemon().matches("|0\\.[0-5]\\..*")
-                ? Optional.empty()
-                : Optional.of(client.handling(record))
-                        .filter(each -> !each.consumers().isEmpty());
+        return Optional.of(client.handling(record))
+                .filter(each -> !each.consumers().isEmpty());
     }
 
     private void printText(Receipts receipts) {

@@ -14,7 +14,6 @@ import dev.rumor.proto.client.v2.BackupReply;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
-import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.WatchReply;
 import dev.rumor.proto.client.v2.WriteReply;
 import java.io.ByteArrayInputStream;
@@ -65,14 +64,6 @@ class BackupCommandTest {
 
     private static ClientReply.Builder part() {
         return ClientReply.newBuilder().setBackup(BackupReply.newBuilder().setData(ByteString.copyFromUtf8("part")));
-    }
-
-    @Test
-    void anOlderDaemonIsNamed() throws IOException {
-        ClientReply.Builder unknown =
-                ClientReply.newBuilder().setFailure(Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED));
-        assertKeepsEarlierFile(
-                (request, client) -> client.reply(request, unknown), 1, "without backups; upgrade it to 0.7");
     }
 
     @Test

@@ -13,9 +13,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
-import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.Wait;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -294,28 +292,6 @@ class BroadcastCommandTest {
             rumor: the first line that was not confirmed is line 1
             """));
         assertThat(daemon.payloads()).isEmpty();
-    }
-
-    @Test
-    void aDaemonOfRelease02GetsNoLineAfterARefusedOne() {
-        Failure.Builder unsupported = Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED);
-        daemon.on(
-                ClientRequest.AskedCase.VERSIONS,
-                (request, connection) ->
-                        connection.reply(request, ClientReply.newBuilder().setFailure(unsupported)));
-        AtomicInteger requests = new AtomicInteger();
-        daemon.on(BROADCAST, (request, connection) -> {
-            if (requests.incrementAndGet() == 2) {
-                connection.reply(request, failure("full", 0));
-            } else {
-                ClientRequest.Builder withoutFlag = request.toBuilder();
-                withoutFlag.getBroadcastBuilder().clearStopAfterFailure();
-                daemon.store(withoutFlag.build(), connection);
-            }
-        });
-        Result result = Cli.run(daemon, "x\n".repeat(8 * 4096), "broadcast", "--quiet");
-        assertThat(result.err()).startsWith("rumor: line 4097: full");
-        assertThat(daemon.payloads()).hasSize(4096);
     }
 
     @Test

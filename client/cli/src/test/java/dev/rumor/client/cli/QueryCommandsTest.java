@@ -13,13 +13,13 @@ import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.MEMBERS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.READ;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.RECEIPTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.STATUS;
-import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.VERSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.proto.client.v2.HealthReport;
 import dev.rumor.proto.client.v2.KeyUsage;
 import dev.rumor.proto.client.v2.Limits;
@@ -147,11 +147,11 @@ class QueryCommandsTest {
                         "[{\"name\":\"n1\",\"state\":\"active\",\"reachability\":\"self\",\"ephemeral\":false,"
                                 + "\"joined\":\"2023-11-14T22:13:20.007Z\","
                                 + "\"addresses\":[\"127.0.0.1:7400\",\"[::1]:7400\"],\"version\":\"0.1.0\","
-                                + "\"cluster_version\":\"0.2\",\"holds_back\":false,\"liveness\":\"self\"},"
+                                + "\"cluster_version\":\"0.2\",\"holds_back\":false},"
                                 + "{\"name\":\"node-2\",\"state\":\"joining\",\"reachability\":\"absent\","
                                 + "\"ephemeral\":true,\"joined\":\"2023-11-14T21:46:28.007Z\","
                                 + "\"addresses\":[],\"version\":\"\",\"cluster_version\":\"0.2\","
-                                + "\"holds_back\":true,\"liveness\":\"unreachable\"}]\n",
+                                + "\"holds_back\":true}]\n",
                         ""));
     }
 
@@ -203,7 +203,7 @@ class QueryCommandsTest {
                                 + "\"members\":3,\"connected\":1,"
                                 + "\"limits\":{\"max_payload\":1048576,\"retain_bytes\":268435456,"
                                 + "\"retain_hard\":536870912},\"version\":\"0.1.0\",\"ephemeral\":true,"
-                                + "\"cluster_version\":\"0.3\",\"held_back_by\":[],\"linked\":1}\n",
+                                + "\"cluster_version\":\"0.8\",\"held_back_by\":[]}\n",
                         ""));
     }
 
@@ -272,8 +272,14 @@ class QueryCommandsTest {
         assertThat(Cli.run(daemon, "", "status").out()).contains("origin   none yet, the node is starting\n");
     }
 
+    private void withoutConsumers() {
+        ClientReply.Builder none = ClientReply.newBuilder().setHandling(HandlingReply.getDefaultInstance());
+        daemon.on(HANDLING, (request, connection) -> connection.reply(request, none));
+    }
+
     @Test
     void receiptsArePrintedAsATable() {
+        withoutConsumers();
         daemon.on(
                 RECEIPTS,
                 (request, connection) ->
@@ -287,32 +293,29 @@ class QueryCommandsTest {
 
     @Test
     void receiptsArePrintedAsJson() {
+        withoutConsumers();
         daemon.on(
                 RECEIPTS,
                 (request, connection) ->
                         connection.reply(request, ClientReply.newBuilder().setReceipts(receipts(2, 4, "n2"))));
         assertThat(Cli.run(daemon, "", "status", "--json", "n1~00000a/000000000016")
                         .out())
-                .isEqualTo("{\"id\":\"n1~00000a/000000000016\",\"stored\":2,\"active\":4,"
-                        + "\"missing\":[\"n2\"],\"committed\":false}\n");
+                .isEqualTo("{\"id\":\"n1~00000a/000000000016\",\"stored\":2,\"active\":4," + "\"missing\":[\"n2\"]}\n");
     }
 
     @Test
     void statusSaysIfTheResultsOfConsumersAreUnknown() {
-        ClientReply.Builder versions = ClientReply.newBuilder();
-        versions.getVersionsBuilder().setDaemon("0.6.0");
-        daemon.on(VERSIONS, (request, connection) -> connection.reply(request, versions))
-                .on(HANDLING, (request, connection) -> connection.reply(request, FakeDaemon.failure("n2 is old", 0)))
+        daemon.on(HANDLING, (request, connection) -> connection.reply(request, FakeDaemon.failure("n2 is silent", 0)))
                 .on(
                         RECEIPTS,
                         (request, connection) -> connection.reply(
                                 request, ClientReply.newBuilder().setReceipts(receipts(2, 2))));
         Result result = Cli.run(daemon, "", "status", FakeDaemon.id(1));
         assertThat(result.out()).endsWith("2 of 2 active members\n");
-        assertThat(result.err()).isEqualTo("rumor: the results of consumers are unknown: n2 is old\n");
+        assertThat(result.err()).isEqualTo("rumor: the results of consumers are unknown: n2 is silent\n");
         assertThat(result.code()).isZero();
         assertThat(Cli.run(daemon, "", "status", "--json", FakeDaemon.id(1)).out())
-                .contains("\"handling\":{\"handled\":false,\"unknown\":\"n2 is old\"}");
+                .contains("\"handling\":{\"handled\":false,\"unknown\":\"n2 is silent\"}");
     }
 
     @Test

@@ -206,6 +206,11 @@ public final class ClientConnections implements ClientTransport {
     }
 
     @Override
+    public void closeOutdated(Channel channel, String why) {
+        close(channel, DropReason.INVALID_CLIENT_REQUEST, why, failure(Code.REFUSED, ErrorCode.NEEDS_UPGRADE, why));
+    }
+
+    @Override
     public void closeInvalid(Channel channel, String why) {
         close(
                 channel,

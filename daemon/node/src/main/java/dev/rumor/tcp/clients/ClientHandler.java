@@ -21,6 +21,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.ManifestKey;
+import dev.rumor.client.wire.Release;
 import dev.rumor.net.CloseDetector;
 import dev.rumor.net.Loops;
 import dev.rumor.net.Sockets;
@@ -308,6 +309,13 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private void greet(long id, Request.Versions request) {
+        if (Release.isBefore(request.client(), Release.OLDEST_CLIENT) && beginClosing()) {
+            transport.closeOutdated(
+                    channel,
+                    "the client has the release " + request.client() + ", and a daemon of Rumor " + Release.CURRENT
+                            + " needs " + Release.OLDEST_CLIENT + " or newer; upgrade the client");
+            return;
+        }
         user = request.user().isEmpty() ? user : request.user();
         identity = request.identity().equals(ClientIdentity.UNNAMED) ? identity : request.identity();
         Session named = session.named(identity.name().isEmpty() ? user : identity.name());

@@ -27,5 +27,7 @@ interface ClientTransport {
 
     void closeRevoked(Channel channel, String why);
 
+    void closeOutdated(Channel channel, String why);
+
     void closeInvalid(Channel channel, String why);
 }

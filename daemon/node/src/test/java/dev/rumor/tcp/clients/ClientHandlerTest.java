@@ -14,6 +14,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.client.wire.Release;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.ScriptedNode;
@@ -21,14 +22,18 @@ import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestHost;
 import dev.rumor.node.TestTimeout;
+import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.tcp.TcpHost;
 import dev.rumor.wire.clients.Request;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -69,6 +74,34 @@ class ClientHandlerTest {
     void stop() {
         client.close();
         node.close();
+    }
+
+    @Test
+    void aClientThatIsTooOldGetsOneMessageAndWritesNothing() throws IOException {
+        ClientRequest.Builder hello = ClientRequest.newBuilder().setId(1);
+        hello.getVersionsBuilder().setClient("0.6");
+        ClientRequest.Builder write = ClientRequest.newBuilder().setId(2);
+        write.getBroadcastBuilder().addRecordsBuilder().setTopic("news");
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), node.address().port())) {
+            DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+            out.writeBytes("RUMC");
+            for (ClientRequest each : List.of(hello.build(), write.build())) {
+                out.writeInt(each.getSerializedSize());
+                each.writeTo(out);
+            }
+            out.flush();
+
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            ClientReply reply = ClientReply.parseFrom(in.readNBytes(in.readInt()));
+            assertThat(reply.getId()).isZero();
+            assertThat(reply.getFailure().getError()).isEqualTo("needs_upgrade");
+            assertThat(reply.getFailure().getText())
+                    .contains("0.6", Release.OLDEST_CLIENT + " or newer")
+                    .endsWith("upgrade the client");
+            assertThat(in.read()).isEqualTo(-1);
+        }
+        assertThat(client.status().records()).isZero();
     }
 
     @Test
