@@ -58,6 +58,15 @@ abstract class SampleCluster {
         }
     }
 
+    /// For the samples of release 0.7 without security, whose files in `expected` have the same names.
+    void assertSameData(Rumor node) throws IOException {
+        assertSameFields(print(node, "read", "--json", "--topic=kept"), expected("read.jsonl"));
+        assertSameFields(print(node, "export"), expected("export.jsonl"));
+        await().untilAsserted(
+                        () -> assertSameFields(print(node, "service", "list", "--json"), expected("services.jsonl")));
+        assertSameHistory(node);
+    }
+
     Rumor restoreBackupAndCompare() throws IOException {
         String backup = sample.resolve("keys.backup").toString();
         Result restored = run(List.of("restore", backup, "--name=new", "--data-dir=" + sample.resolve("new")));
@@ -91,7 +100,7 @@ abstract class SampleCluster {
         assertSameHistory(node("n1"));
     }
 
-    private void assertSameHistory(Rumor node) throws IOException {
+    void assertSameHistory(Rumor node) throws IOException {
         for (String prefix : List.of("early", "late")) {
             assertSameFields(
                     print(node, "history", "--json", "--prefix", prefix + "/"),

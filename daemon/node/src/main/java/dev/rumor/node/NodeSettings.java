@@ -289,7 +289,7 @@ public final class NodeSettings {
     public static final Setting<ClusterVersion> MAX_CLUSTER_VERSION = GOSSIP.add(Setting.of(
                     "max-cluster-version",
                     "VERSION",
-                    ClusterVersion.V0_7 + " or higher",
+                    ClusterVersion.LOWEST + " or higher",
                     NodeSettings::parseVersionLimit,
                     "Keep the cluster version from rising above this one, so that you can still return to that"
                             + " release after an upgrade.")
@@ -302,7 +302,7 @@ public final class NodeSettings {
     /// A node must not start with a lower limit, because its migration would end the way back that the limit keeps.
     private static ClusterVersion parseVersionLimit(String text) {
         ClusterVersion limit = ClusterVersion.parse(text);
-        ClusterVersion lowest = ClusterVersion.V0_7;
+        ClusterVersion lowest = ClusterVersion.LOWEST;
         if (limit.isBefore(lowest)) {
             throw new IllegalArgumentException("this release needs the cluster version " + lowest + " or higher, not "
                     + limit + "; remove the setting. To upgrade one host at a time, first run release " + lowest

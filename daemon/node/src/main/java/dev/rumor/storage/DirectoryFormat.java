@@ -27,8 +27,8 @@ public final class DirectoryFormat {
     private static final Pattern VERSION = Pattern.compile("(?m)^cluster-version=0\\.\\d+");
 
     private final Disk disk;
-    private volatile ClusterVersion required = ClusterVersion.V0_7;
-    private volatile ClusterVersion saved = ClusterVersion.V0_7;
+    private volatile ClusterVersion required = ClusterVersion.LOWEST;
+    private volatile ClusterVersion saved = ClusterVersion.LOWEST;
 
     public DirectoryFormat(Disk disk) {
         this.disk = disk;

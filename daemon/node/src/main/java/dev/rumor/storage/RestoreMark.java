@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Notes that a data directory belongs to a cluster that was restored from a backup, or must stay apart from one.
-/// Other directories lack the file, and earlier releases ignore it.
+/// Other directories lack the file.
 ///
 /// @param millis the time of the restore, which also identifies it; 0 for the original side
 /// @param founder the restored node; null in its own directory until it has met another node

@@ -79,7 +79,7 @@ final class KeyMigration {
         }
     }
 
-    private void importAll(RowStore rows, StoredHistory.Options history, boolean joins) throws IOException {
+    void importAll(RowStore rows, StoredHistory.Options history, boolean joins) throws IOException {
         boolean isNew = disk.fileNames().stream().noneMatch(name -> name.endsWith(".seg"));
         if (rows.get(Table.NOTES, DOWNGRADE) == null) {
             Stream.of(Table.values()).forEach(rows::clear);

@@ -59,8 +59,8 @@ public final class WatchedDisk implements Disk {
     }
 
     @Override
-    public File openDirect(String name) {
-        throw new UnsupportedOperationException();
+    public File openDirect(String name) throws IOException {
+        throw new IOException("direct I/O is not available");
     }
 
     @Override

@@ -74,9 +74,12 @@ class KeyMigrationTest {
         return WatchedDisk.copy(from, temporary.resolve("copy-" + copies++));
     }
 
-    private static void upgrade(Path path, Disk disk) throws IOException {
-        StoreOptions options = new StoreOptions("test", disk, () -> {}, 1 << 20, () -> 0, () -> 1, TestTimeout.LIMIT);
-        DirectoryMigration.run(path, options, HISTORY, false);
+    static StoreOptions options(Disk disk) {
+        return new StoreOptions("test", disk, () -> {}, 1 << 20, () -> 0, () -> 1, TestTimeout.LIMIT);
+    }
+
+    static void upgrade(Path path, Disk disk) throws IOException {
+        DirectoryMigration.run(path, options(disk), HISTORY, false);
     }
 
     static Path upgrade(Path path) throws IOException {
@@ -85,7 +88,7 @@ class KeyMigrationTest {
     }
 
     /// The summary of the history begins with the time of its last gap.
-    private static Map<String, String> rows(Path path) {
+    static Map<String, String> rows(Path path) {
         Map<String, String> all = new TreeMap<>();
         try (RowStore rows = new SqliteRowStore(path)) {
             for (Table table : Table.values()) {
