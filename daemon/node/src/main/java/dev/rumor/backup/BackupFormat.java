@@ -117,7 +117,7 @@ final class BackupFormat {
         progress.origins().forEach((origin, each) -> block.origin(origin).progress(each));
         block.number(progress.removedTimestamp());
         progress.lost().encode(progress.forgotten().encode(block));
-        // Release 0.4 skips both the horizon and the deletions.
+        // A header without a horizon, as in each backup of release 0.4, states that the map has no deletions.
         return progress.hasDeletions() ? progress.horizon().encode(block) : block;
     }
 

@@ -3,6 +3,7 @@ package dev.rumor.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.acceptance.Program;
 import dev.rumor.node.Rumor;
 import dev.rumor.releases.Host;
 import dev.rumor.releases.Release;
@@ -41,9 +42,18 @@ class SampleDaemonIT extends SampleCluster {
     }
 
     private void killWhen(Callable<Boolean> condition) {
-        try (Host host = host("n1")) {
-            host.start(Release.CURRENT);
-            await().pollInterval(Duration.ofMillis(1)).until(condition);
+        String[] command = {
+            "JAVA_HOME=" + System.getProperty("java.home"),
+            Program.LAUNCHER.toString(),
+            "daemon",
+            "--data-dir=n1",
+            "--listen=127.0.0.1:0"
+        };
+        try (Program daemon = Program.start(sample, "env", command)) {
+            await().pollInterval(Duration.ofMillis(1)).until(() -> condition.call() || !daemon.isAlive());
+            assertThat(daemon.isAlive())
+                    .as(() -> daemon.errorLines().toString())
+                    .isTrue();
         }
     }
 
