@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.Program;
+import dev.rumor.deploy.Checkout;
 import dev.rumor.node.Rumor;
 import dev.rumor.releases.Host;
 import dev.rumor.releases.Release;
@@ -44,7 +45,7 @@ class SampleDaemonIT extends SampleCluster {
     private void killWhen(Callable<Boolean> condition) {
         String[] command = {
             "JAVA_HOME=" + System.getProperty("java.home"),
-            Program.LAUNCHER.toString(),
+            Checkout.ROOT.resolve("rumor").toString(),
             "daemon",
             "--data-dir=n1",
             "--listen=127.0.0.1:0"
