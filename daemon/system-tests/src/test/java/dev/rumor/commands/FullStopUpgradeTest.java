@@ -23,22 +23,12 @@ class FullStopUpgradeTest extends SampleCluster {
     @ParameterizedTest
     @ValueSource(strings = {"format-1", "format-2", "format-3", "format-4", "format-5", "format-6", "held-0.7"})
     void theMemberBlocksNoFeatureOfRelease07AndGetsTheChangesAtItsReturn(String archive) throws Exception {
-        sample = SampleData.unpack(archive, temporary);
-        // With this key, a health check of the sample would connect to a fixed port.
-        Files.deleteIfExists(sample.resolve("n1/checks.key"));
-        boolean isSecured = Files.exists(sample.resolve("cluster.secret"));
-        if (isSecured) {
-            useCredentials(sample);
-        }
-        settings.putAll(Map.of("forget-after", "3650d", "max-payload", "8MiB"));
-        Rumor node = start("n1");
-        start("n2");
-        await().until(() -> node.status().connected() == 1);
+        Rumor node = startTwoMembers(archive);
 
         useKeys(node);
         useServicesAndDeployments(node);
         node.consume(ConsumerOptions.of("worker").temporary()).close();
-        if (isSecured) {
+        if (!credentials.isEmpty()) {
             succeed(node, "access", "grant", "monitor", "--allow=metrics");
         }
         assertThat(node.members()).extracting(Member::name).isEqualTo(NAMES);
@@ -51,12 +41,39 @@ class FullStopUpgradeTest extends SampleCluster {
         await().untilAsserted(() -> assertThat(print(returned, "export")).isEqualTo(print(node, "export")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"format-1", "format-2", "format-4", "held-0.7"})
+    void theVersionRisesWhenTheMemberIsEvicted(String archive) throws Exception {
+        Rumor node = startTwoMembers(archive);
+        await().until(() ->
+                nodes.all().stream().allMatch(each -> each.health().absentFor().containsKey("n3")));
+
+        succeed(node, "evict", "n3", "--yes");
+
+        await().until(() ->
+                nodes.all().stream().allMatch(each -> each.versions().cluster().equals("0.8")));
+    }
+
+    private Rumor startTwoMembers(String archive) throws Exception {
+        sample = SampleData.unpack(archive, temporary);
+        // With this key, a health check of the sample would connect to a fixed port.
+        Files.deleteIfExists(sample.resolve("n1/checks.key"));
+        if (Files.exists(sample.resolve("cluster.secret"))) {
+            useCredentials(sample);
+        }
+        settings.putAll(Map.of("forget-after", "3650d", "max-payload", "8MiB"));
+        Rumor node = start("n1");
+        start("n2");
+        await().until(() -> node.status().connected() == 1);
+        return node;
+    }
+
     private void useKeys(Rumor node) {
         succeed(node, "schema", "set", "new/limit", "--format=number");
         succeed(node, "set", "new/limit", "1", "--message=a reason");
         succeed(node, "set", "new/limit", "2");
         succeed(node, "revert", "new/limit");
-        succeed(node, "history", "new/limit", "--purge");
+        succeed(node, "history", "new/limit", "--purge", "--yes");
         node.set("large", new byte[8 << 20]).join();
         succeed(node, "delete", "large");
     }
