@@ -9,7 +9,6 @@ import dev.rumor.client.Member;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
-import dev.rumor.proto.peer.v2.PeerFrame;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
@@ -154,16 +153,13 @@ class RestoreDrillTest extends BackupNodes {
     }
 
     @Test
-    void aSeedOfAnEarlierReleaseIsAskedToRefuseAndIsNeverAccepted() throws Exception {
+    void aSeedWithoutALineageIsNeverAccepted() throws Exception {
         try (ServerSocket seed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             start("n1", "restored", "seeds", "127.0.0.1:" + seed.getLocalPort());
             try (Socket socket = seed.accept()) {
                 DataInputStream input = new DataInputStream(socket.getInputStream());
                 input.skipNBytes(Framing.PREFACE_BYTES);
-                assertThat(PeerFrame.parseFrom(input.readNBytes(input.readInt()))
-                                .getExpected()
-                                .getName())
-                        .isEqualTo("restored-from-a-backup");
+                input.skipNBytes(input.readInt());
 
                 Message hello =
                         new Message.Hello("default", Message.PROTOCOL, new Origin("old", 1), 1, 1, true, 1, "0.7.0");

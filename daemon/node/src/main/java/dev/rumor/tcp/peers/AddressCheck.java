@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 @NullMarked
 final class AddressCheck {
 
-    // The core does not use these numbers, and release 0.2 answers each ping with its number.
+    // The core does not use these numbers.
     static final Message REQUEST = new Message.Ping(-2);
     static final Message NOT_TRIED = new Message.Pong(-2);
     static final Message TRIED = new Message.Pong(-3);

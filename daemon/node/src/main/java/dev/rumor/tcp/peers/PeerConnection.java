@@ -108,10 +108,6 @@ public final class PeerConnection {
         return target != null && !isAccepted() && !isClosing();
     }
 
-    boolean isSeedDial() {
-        return target != null && expected == null;
-    }
-
     void dataReceived() {
         silentChecks = 0;
     }

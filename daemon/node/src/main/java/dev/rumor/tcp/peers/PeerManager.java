@@ -230,7 +230,7 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         List<Address> addresses = new ArrayList<>();
         for (String each : texts) {
             try {
-                addresses.add(Ipv6Zones.remove(Address.parse(each))); // release 0.2 advertises zones
+                addresses.add(Ipv6Zones.remove(Address.parse(each))); // stored entries can have zones
             } catch (IllegalArgumentException invalid) {
                 info.log("ignoring an address of " + member + ": " + invalid.getMessage());
             }
@@ -366,12 +366,8 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
     }
 
     public HandshakeFields handshakeFields(PeerConnection connection) {
-        Optional<RestoreCheck> check = restoreCheck();
-        boolean avoids = connection.isSeedDial()
-                && check.filter(RestoreCheck::avoidsSeeds).isPresent();
         return new HandshakeFields(
-                avoids ? HandshakeFields.NO_MEMBER : connection.expected,
-                check.map(RestoreCheck::own).orElse(null));
+                connection.expected, restoreCheck().map(RestoreCheck::own).orElse(null));
     }
 
     /// Applies the [RestoreCheck] to a message of the handshake. Returns false if it has closed the connection.
@@ -380,8 +376,6 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         switch (message) {
             case Message.Hello hello -> checkLineage(connection, hello.cluster(), hello.origin());
             case Message.DirectoryQuery query -> checkLineage(connection, query.cluster(), query.origin());
-            case Message.Refusal refusal
-            when connection.isSeedDial() && connection.lineage == null -> explainOlderSeed(connection, refusal);
             default -> {}
         }
         return !connection.isClosing();
@@ -401,17 +395,6 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         String why = check.explain(options.name(), origin.name(), connection.lineage);
         warnings.log("refused a connection: " + why);
         refuseCluster(connection, why);
-    }
-
-    /// The text of such a refusal is about [HandshakeFields#NO_MEMBER].
-    private void explainOlderSeed(PeerConnection connection, Message.Refusal refusal) {
-        if (refusal.reason() == Message.Refusal.Reason.WRONG_CLUSTER) {
-            restoreCheck().filter(RestoreCheck::avoidsSeeds).ifPresent(check -> {
-                String why = check.explain(options.name(), refusal.name(), null);
-                warnings.log("not joining the seed " + connection + ": " + why);
-                close(connection, why);
-            });
-        }
     }
 
     /// Applies the limit of [SeedVisitors]. Returns false if it has closed the connection.

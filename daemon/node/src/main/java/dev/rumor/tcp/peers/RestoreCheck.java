@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record RestoreCheck(String cluster, Lineage own, Predicate<Origin> isKnown) {
 
-    /// @param lineage null for a release before 0.5
+    /// @param lineage null if the peer states none. It then counts as an original
     /// @param expected the member whose address was dialled, by either side; null for a seed
     record Peer(
             Origin origin,
@@ -34,11 +34,6 @@ record RestoreCheck(String cluster, Lineage own, Predicate<Origin> isKnown) {
         return other != null && own.restoredMillis() < other.restoredMillis()
                 ? allowsRestored(peer, other)
                 : allowsOriginal(peer, other);
-    }
-
-    /// Whether this node must keep seeds of earlier releases from accepting it.
-    boolean avoidsSeeds() {
-        return own.restoredMillis() > 0 && !hasConsent(null);
     }
 
     static long restoredMillis(@Nullable Lineage lineage) {

@@ -30,7 +30,7 @@ public final class SeedVisitors {
         this.clock = clock;
     }
 
-    /// Returns false if there is no place. Releases before 0.4 never end their visit, so at the limit a new visitor
+    /// Returns false if there is no place. A visitor need not end its visit, so at the limit a new visitor
     /// replaces the quietest of those that have had their time.
     boolean admit(PeerConnection visitor) {
         if (arrivals.size() >= limit && !arrivals.containsKey(visitor)) {

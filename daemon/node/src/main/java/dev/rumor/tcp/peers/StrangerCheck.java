@@ -40,7 +40,7 @@ final class StrangerCheck {
         return expected.name().equals(known.self().name()) ? Result.PASS : Result.STRANGER;
     }
 
-    /// Checks an answer that does not repeat the expected member: a refusal, or any answer of release 0.2.
+    /// Checks an answer that does not repeat the expected member, such as a refusal.
     static boolean isAnswerOfStranger(KnownMembers known, Origin expected, Message answer) {
         return switch (answer) {
             case Message.Hello hello ->

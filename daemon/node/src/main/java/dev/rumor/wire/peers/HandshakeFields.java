@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// The fields of a peer frame that belong to the connection, not to a [Message].
 ///
 /// @param expected the member whose address was dialled; null for a seed
-/// @param lineage null in the frames of releases before 0.5
+/// @param lineage null if the sender states none
 @NullMarked
 public record HandshakeFields(
         @Nullable Origin expected, @Nullable Lineage lineage) {
 
-    /// Releases 0.3 and 0.4 refuse an unknown caller that expects this member. For later ones, it is the same as null.
-    public static final Origin NO_MEMBER = new Origin("restored-from-a-backup", 0);
+    /// A restored node of release 0.7 expects this member at its seeds. It is the same as null.
+    private static final Origin NO_MEMBER = new Origin("restored-from-a-backup", 0);
 
     /// Encodes a frame of the handshake with its length prefix.
     public byte[] encode(Message message) {

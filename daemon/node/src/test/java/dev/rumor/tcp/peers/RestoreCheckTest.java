@@ -71,10 +71,8 @@ class RestoreCheckTest {
 
     @Test
     void theProposedClusterNameReplacesTheCheck() {
-        assertThat(new RestoreCheck("default", lineage("restored"), _ -> false).avoidsSeeds())
-                .isTrue();
+
         RestoreCheck renamed = new RestoreCheck(RestoreMark.name(RESTORED), lineage("restored"), _ -> false);
-        assertThat(renamed.avoidsSeeds()).isFalse();
         assertThat(renamed.allows(new RestoreCheck.Peer(FOUNDER, lineage("late"), true, null)))
                 .isTrue();
     }
