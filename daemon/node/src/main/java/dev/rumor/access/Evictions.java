@@ -109,7 +109,7 @@ public final class Evictions {
             for (MemberStatus each : queries.members()) {
                 if (removed.contains(each.member().name())) {
                     continue;
-                } else if (MemberQueries.canAnswer(each) && topic().isKnownTo(each.member())) {
+                } else if (MemberQueries.canAnswer(each)) {
                     return false;
                 }
                 accepting += StatedAdmins.includes(each.member(), key, clients.get()) ? 1 : 0;

@@ -4,7 +4,6 @@ import static dev.rumor.client.Finding.Severity.CRITICAL;
 import static dev.rumor.client.Finding.Severity.UNKNOWN;
 import static dev.rumor.client.Finding.Severity.WARNING;
 import static dev.rumor.protocol.query.MemberQueries.canAnswer;
-import static dev.rumor.protocol.query.MemberQueries.hasStopped;
 
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
@@ -146,9 +145,9 @@ final class ClusterFindings {
                     isReplaceable ? WARNING : CRITICAL,
                     "absent",
                     name,
-                    (hasStopped(member) ? "it was stopped, and " : "it ") + "has been absent for " + time,
+                    (member.hasStopped() ? "it was stopped, and " : "it ") + "has been absent for " + time,
                     "start its daemon or repair its network, or remove it with 'rumor evict " + name + "'");
-        } else if (isSilent && hasStopped(member)) {
+        } else if (isSilent && member.hasStopped()) {
             add(UNKNOWN, "unknown", name, "its daemon has just stopped", "start it again");
         } else if (isSilent) {
             addSilence(name);

@@ -169,7 +169,7 @@ public final class DeployQueue {
                 }
             }
             List<String> silent = queries.members().stream()
-                    .filter(each -> MemberQueries.canAnswer(each) && Topic.TURN.isKnownTo(each.member()))
+                    .filter(MemberQueries::canAnswer)
                     .map(each -> each.member().name())
                     .filter(name -> !responses.containsKey(name))
                     .toList();

@@ -5,7 +5,6 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.origins.Directory;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -60,27 +59,9 @@ public final class KnownMembers {
         return links.get(link) != null;
     }
 
-    /// Whether the peer of an accepted link runs this release or a later one.
-    public boolean supports(long link, ClusterVersion release) {
-        Link found = links.get(link);
-        return found != null
-                && !ClusterVersion.supportedBy(found.hello().software()).isBefore(release);
-    }
-
-    /// The accepted links whose peers run this release or a later one.
-    public List<Long> linksSince(ClusterVersion release) {
-        return links.all().stream()
-                .map(Link::id)
-                .filter(link -> supports(link, release))
-                .toList();
-    }
-
-    /// Whether a member with another name than this node runs an earlier release.
-    public boolean hasOtherMemberBefore(ClusterVersion release) {
-        return membership.others().stream()
-                .map(Member::software)
-                .distinct()
-                .anyMatch(software -> ClusterVersion.supportedBy(software).isBefore(release));
+    /// The accepted links.
+    public List<Long> links() {
+        return links.all().stream().map(Link::id).toList();
     }
 
     /// Whether the list has no member with another name than this node.

@@ -9,7 +9,6 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Content;
 import dev.rumor.protocol.message.Message.Query;
 import dev.rumor.protocol.message.Message.QueryAnswer;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,21 +42,11 @@ public final class MemberQueries {
 
     public MemberQueries(QueryHost host) {
         this.host = host;
-        this.routes = new QueryRoutes(() -> host.members().linksSince(ClusterVersion.V0_4), host::send, host::nanos);
+        this.routes = new QueryRoutes(() -> host.members().links(), host::send, host::nanos);
     }
 
     public static boolean canAnswer(MemberStatus status) {
-        return status.reachability() != Reachability.ABSENT
-                && !hasStopped(status.member())
-                && !isTooOld(status.member());
-    }
-
-    public static boolean hasStopped(Member member) {
-        return member.hasStopped();
-    }
-
-    public static boolean isTooOld(Member member) {
-        return ClusterVersion.supportedBy(member.software()).isBefore(ClusterVersion.V0_4);
+        return status.reachability() != Reachability.ABSENT && !status.member().hasStopped();
     }
 
     public Origin self() {
@@ -157,9 +146,7 @@ public final class MemberQueries {
                 awaited.add(self().name());
             }
             for (MemberStatus each : members()) {
-                if (canAnswer(each)
-                        && question.topic().isKnownTo(each.member())
-                        && question.concerns(each.member().name())) {
+                if (canAnswer(each) && question.concerns(each.member().name())) {
                     awaited.add(each.member().name());
                     hasIndirectMembers |= each.reachability() == Reachability.INDIRECT;
                 }
