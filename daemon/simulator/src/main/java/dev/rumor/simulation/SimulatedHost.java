@@ -353,12 +353,22 @@ public final class SimulatedHost implements Endpoint {
 
     /// @return see [#broadcast(int, int)]
     public long broadcast(int records, int bytesEach, Quorum quorum) {
+        return broadcast(simulation.encoder().draft(records, bytesEach), quorum);
+    }
+
+    /// Broadcasts a record that only this cluster version can apply.
+    ///
+    /// @return see [#broadcast(int, int)]
+    public long broadcast(ClusterVersion needed) {
+        return broadcast(new Run.Draft(simulation.encoder().draft(1, 1).records(), needed), Quorum.ONE);
+    }
+
+    private long broadcast(Run.Draft draft, Quorum quorum) {
         if (process == null) {
             return NO_REQUEST;
         }
         long request = simulation.nextRequest();
-        simulation.observers().broadcastRequested(this, request, records);
-        Run.Draft draft = simulation.encoder().draft(records, bytesEach);
+        simulation.observers().broadcastRequested(this, request, draft.count());
         handle(new Event.BroadcastRequested(request, draft, quorum, wallMillis()));
         return request;
     }

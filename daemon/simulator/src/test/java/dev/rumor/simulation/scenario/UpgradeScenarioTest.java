@@ -7,7 +7,6 @@ import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationOptions;
-import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import java.util.List;
@@ -53,8 +52,10 @@ class UpgradeScenarioTest {
                 .toList();
     }
 
-    private long writeWithMessage(int host, String key) {
-        long request = cluster.host(host).write(List.of(Draft.put(key, new byte[1])), Attributes.NONE.withMessage("m"));
+    /// Writes the key after a record that needs the new cluster version. Returns the request of this record.
+    private long writeWithNewVersion(int host, String key) {
+        long request = cluster.host(host).broadcast(ClusterVersion.V0_8);
+        cluster.host(host).write(List.of(Draft.put(key, new byte[1])));
         cluster.run(10);
         return request;
     }
@@ -75,15 +76,15 @@ class UpgradeScenarioTest {
     void theVersionRisesWhenAllMembersAllowIt() {
         start(false, OLD, HELD, NEW);
         assertThat(cluster.host(2).status().heldBackBy()).containsExactly("n1", "n2");
-        assertThat(cluster.rejection(writeWithMessage(2, "k")))
+        assertThat(cluster.rejection(writeWithNewVersion(2, "k")))
                 .startsWith("this request needs the cluster version 0.8, but it is 0.7: upgrade n1, n2 ");
         restart(0, NEW);
         assertThat(versions()).containsOnly("0.7");
         restart(1, NEW);
         assertThat(versions()).containsOnly("0.8");
         assertThat(cluster.host(2).status().heldBackBy()).isEmpty();
-        writeWithMessage(2, "k");
-        assertThat(keys(cluster.host(0))).containsExactly("k");
+        assertThat(cluster.rejection(writeWithNewVersion(2, "new"))).isEmpty();
+        assertThat(keys(cluster.host(0))).containsExactly("k", "new");
     }
 
     @Test
@@ -110,7 +111,7 @@ class UpgradeScenarioTest {
         cluster.simulation.healPartition();
         cluster.host(1).evict(cluster.host(0), false);
         cluster.run(30);
-        writeWithMessage(1, "new");
+        writeWithNewVersion(1, "new");
         cluster.host(0).start();
         cluster.run(120);
         assertThat(keys(cluster.host(2))).containsExactly("new");
@@ -131,7 +132,7 @@ class UpgradeScenarioTest {
         cluster.host(2).kill();
         cluster.host(0).evict(cluster.host(2), true);
         cluster.run(5);
-        writeWithMessage(0, "k");
+        writeWithNewVersion(0, "k");
         assertThat(versions()).containsExactly("0.8", "0.7", "0.7");
         cluster.host(1).start();
         cluster.run(60);
@@ -147,7 +148,7 @@ class UpgradeScenarioTest {
         cluster.run(30);
         cluster.simulation.partition((from, to) -> from < 2 == to < 2, "n3 and n4 cut off");
         restart(0, NEW);
-        writeWithMessage(0, "new");
+        writeWithNewVersion(0, "new");
         cluster.host(3).start();
         cluster.run(30);
         assertThat(versions()).containsExactly("0.8", "0.8", "0.7", "0.7");
@@ -196,7 +197,7 @@ class UpgradeScenarioTest {
         cluster.simulation.start();
         cluster.run(30);
         assertThat(versions()).containsOnly("0.7");
-        writeWithMessage(2, "k");
+        writeWithNewVersion(2, "k");
         cluster.simulation.healPartition();
         cluster.run(60);
         assertThat(versions()).containsExactly("0.7", "0.7", "0.8");

@@ -85,7 +85,7 @@ class ReplayTest {
                 .orElseThrow();
 
         assertThat(text)
-                .startsWith("# detour:  ")
+                .startsWith("# detour: ")
                 .contains("hosts 3", "break-link n1 n3")
                 .doesNotContain("security", "broadcast", "clock");
         assertThat(Reproduction.failure(withoutDetours(Script.parse(text)))).containsInstanceOf(Violation.class);
