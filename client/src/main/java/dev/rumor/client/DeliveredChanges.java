@@ -22,15 +22,16 @@ final class DeliveredChanges {
     private final Map<String, Change> changes = new LinkedHashMap<>();
 
     /// Returns false if the watch has returned this change before, or a later change by the same node.
-    boolean add(KeyEvent event, boolean isStaged) {
+    boolean add(KeyEvent event) {
         if (event instanceof KeyEvent.Reset) {
             changes.clear();
         }
-        return !(event instanceof KeyEvent.Changed changed) || add(changed.value(), isStaged);
+        return !(event instanceof KeyEvent.Changed changed) || add(changed.value());
     }
 
-    private boolean add(KeyValue value, boolean isStaged) {
-        Change change = new Change(value.id(), value.isDeleted(), isStaged);
+    private boolean add(KeyValue value) {
+        Change change =
+                new Change(value.id(), value.isDeleted(), value.attributes().isStaged());
         Change last = changes.get(value.key());
         // A node that has copied a map reports a deleted key with the id of the last value that it knew.
         boolean isNewlyDeleted = last != null && change.isDeleted && !last.isDeleted;

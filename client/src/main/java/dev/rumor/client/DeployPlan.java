@@ -72,13 +72,12 @@ public record DeployPlan(
     }
 
     /// Whether a key already has the value and the flags that a change of this plan would give it.
-    public boolean isUnchanged(KeyChange change, AttributedValue current) {
-        KeyValue value = current.value();
+    public boolean isUnchanged(KeyChange change, KeyValue value) {
         KeyChange same = KeyChange.set(value.key(), value.value());
         return (change.equals(same) || change.equals(same.ifMatch(value.id())))
                 && value.expires().isEmpty()
                 && !value.whileUp()
-                && current.attributes().flags()
+                && value.attributes().flags()
                         == attributes
                                 .getOrDefault(change.key(), KeyAttributes.NONE)
                                 .flags();

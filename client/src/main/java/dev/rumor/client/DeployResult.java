@@ -17,8 +17,9 @@ public final class DeployResult {
     DeployResult(RolloutReply reply) {
         this.reply = reply;
         this.rollout = reply.hasStatus() ? Optional.of(new RolloutReport(reply.getStatus())) : Optional.empty();
-        this.previous =
-                reply.getPreviousList().stream().map(KeyMessages::fromProtobuf).toList();
+        this.previous = reply.getPreviousList().stream()
+                .map(value -> KeyMessages.fromProtobuf(value, KeyAttributes.NONE))
+                .toList();
     }
 
     /// Empty if no value differs, which is a success. After a dry run, it shows the stages and hosts that the node

@@ -39,11 +39,12 @@ final class HistoryMessages {
     private static HistoryEntry entry(HistoryWrite write) {
         Author author = new Author(write.getAuthor(), write.getAuthorVerified());
         return new HistoryEntry(
-                KeyMessages.fromProtobuf(write.getValue()),
-                KeyAttributes.NONE
-                        .withFlags(write.getFlags())
-                        .withRevert(write.getRevert())
-                        .withLate(write.getLate()),
+                KeyMessages.fromProtobuf(
+                        write.getValue(),
+                        KeyAttributes.NONE
+                                .withFlags(write.getFlags())
+                                .withRevert(write.getRevert())
+                                .withLate(write.getLate())),
                 write.hasAuthor() ? Optional.of(author) : Optional.empty(),
                 write.getMessage(),
                 write.getFollowsGap(),

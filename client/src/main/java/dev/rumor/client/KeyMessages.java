@@ -9,7 +9,6 @@ import dev.rumor.proto.client.v2.WriteRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +17,6 @@ import org.jspecify.annotations.NullMarked;
 /// Encodes the requests about keys, and decodes their replies.
 @NullMarked
 final class KeyMessages {
-
-    /// @param attributes of the changed values that have any
-    record Events(List<KeyEvent> list, Map<KeyValue, KeyAttributes> attributes) {}
 
     private KeyMessages() {}
 
@@ -66,40 +62,37 @@ final class KeyMessages {
                 change.hasExpected() ? Optional.of(change.getExpected()) : Optional.empty());
     }
 
-    static KeyValue fromProtobuf(dev.rumor.proto.client.v2.KeyValue value) {
+    static KeyValue fromProtobuf(dev.rumor.proto.client.v2.KeyValue value, KeyAttributes attributes) {
         return new KeyValue(
                 value.getKey(),
                 value.hasValue() ? value.getValue().toByteArray() : null,
                 new RecordId(value.getOrigin(), value.getNumber()),
                 Instant.ofEpochMilli(value.getTimeMs()),
                 value.getExpiresMs() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(value.getExpiresMs())),
-                value.getWhileUp());
+                value.getWhileUp(),
+                attributes);
     }
 
-    static Events fromProtobuf(WatchReply reply) {
+    static List<KeyEvent> fromProtobuf(WatchReply reply) {
         List<KeyEvent> events = new ArrayList<>();
-        Map<KeyValue, KeyAttributes> attributes = new HashMap<>();
         if (reply.getReset()) {
             events.add(new KeyEvent.Reset());
         }
         for (dev.rumor.proto.client.v2.KeyEvent event : reply.getEventsList()) {
-            KeyValue value = fromProtobuf(event.getValue());
-            if (event.getFlags() != 0 || !event.getRollout().isEmpty() || event.getRevert()) {
-                attributes.put(
-                        value,
-                        KeyAttributes.NONE
-                                .withFlags(event.getFlags())
-                                .withRollout(event.getRollout())
-                                .withRevert(event.getRevert()));
-            }
+            KeyValue value = fromProtobuf(
+                    event.getValue(),
+                    KeyAttributes.NONE
+                            .withFlags(event.getFlags())
+                            .withRollout(event.getRollout())
+                            .withRevert(event.getRevert()));
             events.add(
                     event.hasLost()
-                            ? new KeyEvent.Conflict(fromProtobuf(event.getLost()), value)
+                            ? new KeyEvent.Conflict(fromProtobuf(event.getLost(), KeyAttributes.NONE), value)
                             : new KeyEvent.Changed(value));
         }
         if (!reply.getCursor().isEmpty()) {
             events.add(new KeyEvent.Live(reply.getCursor()));
         }
-        return new Events(events, attributes);
+        return events;
     }
 }

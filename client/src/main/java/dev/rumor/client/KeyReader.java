@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 
 /// Receives keys and their changes from one daemon. It has its own connection, so that a slow reader does not
@@ -18,7 +17,6 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     private final Connection connection;
     private final boolean follows;
     private Iterator<KeyEvent> events = Collections.emptyIterator();
-    private Map<KeyValue, KeyAttributes> attributes = Map.of();
     private List<String> readable = List.of();
     private boolean ended;
     private volatile boolean isOutOfContact;
@@ -54,19 +52,11 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     /// Waits for the next reply.
     void receive() {
         events = connection.next(ClientReply.AnsweredCase.WATCH, follows, reply -> {
-            KeyMessages.Events received = KeyMessages.fromProtobuf(reply.getWatch());
-            attributes = received.attributes();
             readable = List.copyOf(reply.getWatch().getReadableList());
             isOutOfContact = reply.getWatch().hasOutOfContactMs();
             ended = reply.getWatch().getEnd();
-            return received.list().iterator();
+            return KeyMessages.fromProtobuf(reply.getWatch()).iterator();
         });
-    }
-
-    /// @param value that of the last event
-    AttributedValue withAttributes(KeyValue value) {
-        return new AttributedValue(
-                value, attributes.isEmpty() ? KeyAttributes.NONE : attributes.getOrDefault(value, KeyAttributes.NONE));
     }
 
     /// The `WatchReply.readable` of the last event.

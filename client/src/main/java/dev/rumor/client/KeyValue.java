@@ -12,8 +12,15 @@ import java.util.Optional;
 /// @param time when the value was written, according to the clock of its origin
 /// @param expires when the value is deleted; empty if it does not expire
 /// @param whileUp whether the value is hidden while the node that wrote it is unreachable
+/// @param attributes the flags, and whether a rollout has staged the value
 public record KeyValue(
-        String key, byte[] value, RecordId id, Instant time, Optional<Instant> expires, boolean whileUp) {
+        String key,
+        byte[] value,
+        RecordId id,
+        Instant time,
+        Optional<Instant> expires,
+        boolean whileUp,
+        KeyAttributes attributes) {
 
     public boolean isDeleted() {
         return value == null;
@@ -33,6 +40,7 @@ public record KeyValue(
                 && time.equals(that.time)
                 && expires.equals(that.expires)
                 && whileUp == that.whileUp
+                && attributes.equals(that.attributes)
                 && Arrays.equals(value, that.value);
     }
 

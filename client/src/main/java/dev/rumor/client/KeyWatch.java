@@ -36,9 +36,6 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     /// The event that [#next] returns; null if it was not received yet.
     private KeyEvent received;
 
-    private KeyAttributes receivedAttributes = KeyAttributes.NONE;
-    private KeyAttributes returnedAttributes = KeyAttributes.NONE;
-
     /// The name of the gate; empty if this watch is none.
     private String gate = "";
 
@@ -235,10 +232,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
             readable = reconnector.current().readable();
         }
         isPastCursor = event instanceof KeyEvent.Conflict ? isPastCursor : !(event instanceof KeyEvent.Live);
-        receivedAttributes = event instanceof KeyEvent.Changed changed
-                ? reconnector.current().withAttributes(changed.value()).attributes()
-                : KeyAttributes.NONE;
-        received = delivered.add(event, receivedAttributes.isStaged()) ? event : null;
+        received = delivered.add(event) ? event : null;
     }
 
     @Override
@@ -259,15 +253,9 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         }
         KeyEvent next = received;
         received = null;
-        returnedAttributes = receivedAttributes;
         returnedReadable = readable;
         returnedHost = host;
         return next;
-    }
-
-    /// The attributes of the [KeyEvent.Changed] that [#next] has just returned. They show whether it is staged.
-    public KeyAttributes attributes() {
-        return returnedAttributes;
     }
 
     /// The parts of the prefix that the client may get, at the last [KeyEvent.Live] that [#next] has returned. Keys

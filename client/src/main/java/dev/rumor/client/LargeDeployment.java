@@ -68,7 +68,7 @@ record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan pl
                 .forEach(wanted::remove);
         Set<String> unchanged = new HashSet<>();
         client.forEachStableKey(commonPrefix(), current -> {
-            KeyChange change = wanted.get(current.value().key());
+            KeyChange change = wanted.get(current.key());
             if (change != null && plan.isUnchanged(change, current)) {
                 unchanged.add(change.key());
             }

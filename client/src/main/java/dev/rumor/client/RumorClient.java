@@ -689,20 +689,15 @@ public final class RumorClient implements AutoCloseable {
     /// @param cursor see [KeyEvent.Live]; or the id of a write; empty or null to wait for nothing
     /// @param within how long to wait for the changes
     public Optional<KeyValue> get(String key, String cursor, Duration within) {
-        return getWithAttributes(key, cursor, within).map(AttributedValue::value);
-    }
-
-    /// Like [#get(String, String, Duration)]. The attributes show whether a rollout has staged the value.
-    public Optional<AttributedValue> getWithAttributes(String key, String cursor, Duration within) {
         return get(key, cursor, within, false);
     }
 
-    /// Like [#getWithAttributes], but ignores rollouts.
-    public Optional<AttributedValue> getStable(String key, String cursor, Duration within) {
+    /// Like [#get(String, String, Duration)], but ignores rollouts.
+    public Optional<KeyValue> getStable(String key, String cursor, Duration within) {
         return get(key, cursor, within, true);
     }
 
-    private Optional<AttributedValue> get(String key, String cursor, Duration within, boolean isStable) {
+    private Optional<KeyValue> get(String key, String cursor, Duration within, boolean isStable) {
         Arguments.required(key, "key");
         Arguments.required(within, "within");
         GetReply reply = get(
@@ -712,7 +707,7 @@ public final class RumorClient implements AutoCloseable {
                 .withRollout(reply.getRollout())
                 .withRevert(reply.getRevert());
         return reply.getValuesCount() > 0
-                ? Optional.of(new AttributedValue(KeyMessages.fromProtobuf(reply.getValues(0)), attributes))
+                ? Optional.of(KeyMessages.fromProtobuf(reply.getValues(0), attributes))
                 : Optional.empty();
     }
 
@@ -721,7 +716,9 @@ public final class RumorClient implements AutoCloseable {
     public List<KeyValue> history(String key) {
         Arguments.required(key, "key");
         GetReply reply = get(GetRequest.newBuilder().setKey(key).setHistory(true), Duration.ZERO);
-        return reply.getValuesList().stream().map(KeyMessages::fromProtobuf).toList();
+        return reply.getValuesList().stream()
+                .map(each -> KeyMessages.fromProtobuf(each, KeyAttributes.NONE))
+                .toList();
     }
 
     private GetReply get(GetRequest.Builder get, Duration extraTime) {
@@ -741,16 +738,11 @@ public final class RumorClient implements AutoCloseable {
     /// If the connection is lost, the method throws an exception, and the action has received only the first
     /// values.
     public void forEachKey(String prefix, Consumer<? super KeyValue> action) {
-        forEachKeyWithAttributes(prefix, each -> action.accept(each.value()));
-    }
-
-    /// Like [#forEachKey], with the attributes of each value.
-    public void forEachKeyWithAttributes(String prefix, Consumer<? super AttributedValue> action) {
         forEach(WatchRequest.newBuilder().setPrefix(prefix), action);
     }
 
-    /// Like [#forEachKeyWithAttributes], but ignores rollouts. Use this for a backup.
-    public void forEachStableKey(String prefix, Consumer<? super AttributedValue> action) {
+    /// Like [#forEachKey], but ignores rollouts. Use this for a backup.
+    public void forEachStableKey(String prefix, Consumer<? super KeyValue> action) {
         forEach(WatchRequest.newBuilder().setPrefix(prefix).setStable(true), action);
     }
 
@@ -768,11 +760,11 @@ public final class RumorClient implements AutoCloseable {
         }
     }
 
-    private void forEach(WatchRequest.Builder request, Consumer<? super AttributedValue> action) {
+    private void forEach(WatchRequest.Builder request, Consumer<? super KeyValue> action) {
         try (KeyReader reader = KeyReader.start(open(), request)) {
             while (reader.hasNext()) {
                 if (reader.next() instanceof KeyEvent.Changed changed) {
-                    action.accept(reader.withAttributes(changed.value()));
+                    action.accept(changed.value());
                 }
             }
         }
@@ -842,12 +834,7 @@ public final class RumorClient implements AutoCloseable {
 
     /// Returns the changes that [#revert(Revert)] would make, and writes nothing.
     public RevertPlan planRevert(Revert revert) {
-        return planRevert(revert, step -> {});
-    }
-
-    /// Like [#planRevert(Revert)], and reports the steps of a large prefix on the calling thread.
-    public RevertPlan planRevert(Revert revert, Consumer<RevertProgress> progress) {
-        return planRevert(revert, false, progress).plan();
+        return planRevert(revert, false, step -> {}).plan();
     }
 
     /// The dry run of [#revert(Revert, boolean, String, Wait, Consumer)].
@@ -859,23 +846,17 @@ public final class RumorClient implements AutoCloseable {
     ///
     /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the history does not reach back far enough, and with
     ///     [ErrorCode#TOO_LARGE] if the revert is not atomic and has no [Revert#plan]
-    public Reverted revert(Revert revert) {
+    public RevertReport revert(Revert revert) {
         return revert(revert, "", Wait.local());
     }
 
     /// Like [#revert(Revert)], with a message for the history, which may be empty.
-    public Reverted revert(Revert revert, String message, Wait wait) {
-        return revert(revert, message, wait, step -> {});
+    public RevertReport revert(Revert revert, String message, Wait wait) {
+        return revert(revert, false, message, wait, step -> {});
     }
 
     /// Like [#revert(Revert, String, Wait)], and reports the steps of a large prefix on the calling thread, except
     /// for the last one.
-    public Reverted revert(Revert revert, String message, Wait wait, Consumer<RevertProgress> progress) {
-        RevertReport report = revert(revert, false, message, wait, progress);
-        return new Reverted(report.plan(), report.acknowledgement());
-    }
-
-    /// Like [#revert(Revert, String, Wait, Consumer)], and returns the skipped keys.
     ///
     /// @param skipUnknown whether the revert of a prefix leaves out the keys whose state at the time is unknown,
     ///     instead of failing

@@ -15,8 +15,14 @@ import org.junit.jupiter.api.Test;
 /// A watch loses its connection after the first reply.
 class KeyWatchTest {
 
-    private static final KeyEvent CHANGE = new KeyEvent.Changed(
-            new KeyValue("k", new byte[1], new RecordId(FakeDaemon.ORIGIN, 1), Instant.EPOCH, Optional.empty(), false));
+    private static final KeyEvent CHANGE = new KeyEvent.Changed(new KeyValue(
+            "k",
+            new byte[1],
+            new RecordId(FakeDaemon.ORIGIN, 1),
+            Instant.EPOCH,
+            Optional.empty(),
+            false,
+            KeyAttributes.NONE));
     private static final KeyEvent RESET = new KeyEvent.Reset();
     private static final KeyEvent END = new KeyEvent.Live("end");
 

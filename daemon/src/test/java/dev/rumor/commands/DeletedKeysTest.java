@@ -153,6 +153,7 @@ class DeletedKeysTest {
                 .join()
                 .entries()
                 .getFirst()
+                .value()
                 .attributes()
                 .isLate();
     }

@@ -74,7 +74,7 @@ class RolloutCommandsTest {
 
     private String awaitStaged(String key) {
         return await().until(
-                        () -> client.getWithAttributes(key, "", Duration.ZERO)
+                        () -> client.get(key, "", Duration.ZERO)
                                 .map(value -> value.attributes().rollout())
                                 .orElse(""),
                         id -> !id.isEmpty());

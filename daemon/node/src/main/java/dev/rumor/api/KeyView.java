@@ -1,6 +1,6 @@
 package dev.rumor.api;
 
-import dev.rumor.client.AttributedValue;
+import dev.rumor.client.KeyValue;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,24 +10,24 @@ import java.util.concurrent.CompletableFuture;
 public interface KeyView {
 
     /// Needs the right `get`. An invalid key has no value.
-    Optional<AttributedValue> get(String key);
+    Optional<KeyValue> get(String key);
 
     /// The values that the client may get, sorted by key.
-    default Iterator<AttributedValue> list(String prefix) {
+    default Iterator<KeyValue> list(String prefix) {
         return list(prefix, prefix);
     }
 
     /// Like [#list(String)], but skips the keys before `from` without visiting them.
-    Iterator<AttributedValue> list(String prefix, String from);
+    Iterator<KeyValue> list(String prefix, String from);
 
     /// Like [#get], for a value that the client receives. Only the `read` methods make it a user of keys.
-    Optional<AttributedValue> read(String key);
+    Optional<KeyValue> read(String key);
 
     /// Like [#list(String)], for values that the client receives.
-    Iterator<AttributedValue> readAll(String prefix);
+    Iterator<KeyValue> readAll(String prefix);
 
     /// Like [#readAll], if the client receives only the keys.
-    Iterator<AttributedValue> readNames(String prefix);
+    Iterator<KeyValue> readNames(String prefix);
 
     /// The client has read a key or a prefix, and counts as its watcher until the future ends. Returns this future.
     <T> CompletableFuture<T> blockedUntil(CompletableFuture<T> change, String key, boolean isPrefix);

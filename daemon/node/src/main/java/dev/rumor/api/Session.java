@@ -2,7 +2,6 @@ package dev.rumor.api;
 
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
@@ -53,9 +52,6 @@ public interface Session {
     ///
     /// @param after a cursor or the id of a record, whose changes the result must contain; may be empty
     CompletableFuture<Optional<KeyValue>> get(String key, String after);
-
-    /// Like [#get], with the attributes of the value.
-    CompletableFuture<Optional<AttributedValue>> getAttributed(String key, String after);
 
     /// A session of the same client whose reads and watchers ignore the staged values of rollouts.
     Session stable();

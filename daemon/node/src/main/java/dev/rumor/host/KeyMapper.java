@@ -1,7 +1,6 @@
 package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyAttributes;
@@ -44,30 +43,38 @@ public final class KeyMapper {
                 given.isRevert() ? stored.asRevert() : stored);
     }
 
-    public static AttributedValue attributed(KeyEntry entry) {
-        Attributes stored = entry.attributes();
-        return new AttributedValue(
-                value(entry),
-                stored.isEmpty()
-                        ? KeyAttributes.NONE
-                        : KeyAttributes.NONE.withFlags(stored.flags()).withRevert(stored.isRevert()));
+    public static KeyValue value(KeyEntry entry) {
+        return value(entry, "");
     }
 
-    public static KeyValue value(KeyEntry entry) {
+    /// @param rollout the rollout that has staged the entry; empty for a stable one
+    public static KeyValue value(KeyEntry entry, String rollout) {
+        Attributes stored = entry.attributes();
         return value(
                 entry.key(),
                 entry.isVisible() ? entry.value() : null,
                 entry.version().id(),
                 entry.wallMillis(),
-                entry.lifetime());
+                entry.lifetime(),
+                KeyAttributes.NONE
+                        .withFlags(stored.flags())
+                        .withRevert(stored.isRevert())
+                        .withRollout(rollout));
     }
 
     /// A write that may have been replaced.
     public static KeyValue value(StateRecordId id, long clock, Change change) {
-        return value(change.key(), change.value(), id, clock >>> Run.CLOCK_COUNTER_BITS, change.lifetime());
+        return value(
+                change.key(),
+                change.value(),
+                id,
+                clock >>> Run.CLOCK_COUNTER_BITS,
+                change.lifetime(),
+                KeyAttributes.NONE);
     }
 
-    private static KeyValue value(String key, byte[] value, StateRecordId id, long millis, Lifetime lifetime) {
+    private static KeyValue value(
+            String key, byte[] value, StateRecordId id, long millis, Lifetime lifetime, KeyAttributes attributes) {
         boolean expires = lifetime.expiresMillis() != Lifetime.NEVER;
         return new KeyValue(
                 key,
@@ -75,7 +82,8 @@ public final class KeyMapper {
                 ApiMapper.id(id.origin(), id.number()),
                 Instant.ofEpochMilli(millis),
                 expires ? Optional.of(Instant.ofEpochMilli(lifetime.expiresMillis())) : Optional.empty(),
-                lifetime.isWhileUp());
+                lifetime.isWhileUp(),
+                attributes);
     }
 
     public static KeyEvent.Conflict conflict(StateEvent.Conflict event) {

@@ -43,7 +43,6 @@ import dev.rumor.client.RecordView;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertReport;
-import dev.rumor.client.Reverted;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorException;
@@ -435,17 +434,16 @@ public final class Rumor implements AutoCloseable {
     }
 
     /// Writes earlier values again. Fails if the history is too short, or if a key changes meanwhile.
-    public CompletableFuture<Reverted> revert(Revert revert) {
+    public CompletableFuture<RevertReport> revert(Revert revert) {
         return revert(revert, "", Wait.local());
     }
 
     /// Like [#revert(Revert)], with a message for the history, and with members to wait for.
-    public CompletableFuture<Reverted> revert(Revert revert, String message, Wait wait) {
-        return revert(revert, false, message, wait)
-                .thenApply(report -> new Reverted(report.plan(), report.acknowledgement()));
+    public CompletableFuture<RevertReport> revert(Revert revert, String message, Wait wait) {
+        return revert(revert, false, message, wait);
     }
 
-    /// Like [#revert(Revert, String, Wait)], and returns the skipped keys.
+    /// Like [#revert(Revert, String, Wait)], and can leave out keys.
     ///
     /// @param skipUnknown whether the revert of a prefix leaves out the keys whose state at the time is unknown
     public CompletableFuture<RevertReport> revert(Revert revert, boolean skipUnknown, String message, Wait wait) {

@@ -21,7 +21,6 @@ import dev.rumor.api.WatcherState;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Author;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Handling;
@@ -130,11 +129,6 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<Optional<KeyValue>> get(String key, String after) {
         return query(answer -> keys.get(key, after, keys::read, answer), keyLimit);
-    }
-
-    @Override
-    public CompletableFuture<Optional<AttributedValue>> getAttributed(String key, String after) {
-        return query(answer -> keys.get(key, after, keys::readAttributed, answer), keyLimit);
     }
 
     @Override

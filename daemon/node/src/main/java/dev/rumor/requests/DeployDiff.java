@@ -50,7 +50,7 @@ final class DeployDiff {
         }
         boolean isUnchanged = current == null
                 ? change.value() == null && change.expected().orElse("").isEmpty()
-                : plan.isUnchanged(change, KeyMapper.attributed(current));
+                : plan.isUnchanged(change, KeyMapper.value(current));
         if (isUnchanged) {
             unchanged++;
         } else {

@@ -8,7 +8,6 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Written;
 import dev.rumor.api.WriteNote;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -86,7 +85,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         return mode.isStable() ? shown.withoutStaged() : shown;
     }
 
-    /// @param finder [#read] or [#readAttributed]
+    /// @param finder [#read] or [#read]
     <T> void get(String key, String after, Function<String, T> finder, Answer<T> answer) {
         checkGet(key);
         if (keys().isOwnWrite(key)
@@ -121,31 +120,26 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
     }
 
     Optional<KeyValue> read(String key) {
-        return readAttributed(key).map(AttributedValue::value);
-    }
-
-    Optional<AttributedValue> readAttributed(String key) {
         ShownKeys shown = shown();
-        Optional<AttributedValue> found = find(key, shown);
-        notes().got(key, found.isEmpty() ? null : found.get().value(), shown.staged());
+        Optional<KeyValue> found = find(key, shown);
+        notes().got(key, found.orElse(null), shown.staged());
         return found;
     }
 
     /// The staged values are read before the map, because the end of a rollout changes the map first.
-    private Optional<AttributedValue> find(String key, ShownKeys shown) {
+    private Optional<KeyValue> find(String key, ShownKeys shown) {
         return shown.staged().isEmpty()
-                ? Optional.ofNullable(keys().map().get(key)).map(KeyMapper::attributed)
+                ? Optional.ofNullable(keys().map().get(key)).map(KeyMapper::value)
                 : shown.get(key);
     }
 
     Iterator<KeyValue> readAll(String prefix) {
         ShownKeys shown = shown();
-        Stream<KeyValue> all = shown.staged().isEmpty()
-                ? keys().map().stream(prefix).map(KeyMapper::value)
-                : shown.stream(prefix).map(AttributedValue::value);
+        Stream<KeyValue> all =
+                shown.staged().isEmpty() ? keys().map().stream(prefix).map(KeyMapper::value) : shown.stream(prefix);
         Iterator<KeyValue> allowed = all.filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
                 .iterator();
-        return notes().listed(prefix, shown.staged(), allowed, value -> value);
+        return notes().listed(prefix, shown.staged(), allowed);
     }
 
     void usage(String key, boolean isPrefix, Answer<KeyUsage> answer) {
@@ -464,8 +458,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
     }
 
     private void refuseStaged(String key, String expected) {
-        AttributedValue shown = keys().watchers().shown().staged().find(key);
-        if (shown != null && isStagedState(expected, shown.value())) {
+        KeyValue shown = keys().watchers().shown().staged().find(key);
+        if (shown != null && isStagedState(expected, shown)) {
             throw NodeException.staged(key, shown.attributes().rollout());
         }
         parts.rollouts().monitor().withStagedId(expected).ifPresent(rollout -> {
@@ -474,7 +468,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
                             "the id " + expected + " was staged by the rollout " + rollout.id()
                                     + ", which has ended: read the key '" + key + "' again",
                             find(key, shown())
-                                    .map(found -> found.value().id().toString())
+                                    .map(found -> found.id().toString())
                                     .orElse(null))
                     : NodeException.staged(key, rollout.id());
         });

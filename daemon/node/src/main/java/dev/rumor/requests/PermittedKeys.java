@@ -69,11 +69,7 @@ final class PermittedKeys implements Batches<KeyBatch> {
     private KeyBatch filter(KeyBatch batch) {
         return rights.allows(Rights.Action.GET, "")
                 ? batch
-                : new KeyBatch(
-                        batch.events().stream().filter(this::maySee).toList(),
-                        batch.isLast(),
-                        batch.attributes(),
-                        batch.readable());
+                : new KeyBatch(batch.events().stream().filter(this::maySee).toList(), batch.isLast(), batch.readable());
     }
 
     private boolean maySee(KeyEvent event) {

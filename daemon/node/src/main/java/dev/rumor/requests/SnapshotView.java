@@ -2,7 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Principal;
-import dev.rumor.client.AttributedValue;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.security.Rights;
 import dev.rumor.keys.watch.KeyWatchers;
 import dev.rumor.keys.watch.ShownKeys;
@@ -18,36 +18,35 @@ import java.util.stream.Stream;
 record SnapshotView(ShownKeys snapshot, KeyWatchers watchers, Principal client, ReadNotes notes) implements KeyView {
 
     @Override
-    public Optional<AttributedValue> get(String key) {
+    public Optional<KeyValue> get(String key) {
         Checks.allow(client.rights().denial(Rights.Action.GET, key));
         return snapshot.get(key);
     }
 
     @Override
-    public Iterator<AttributedValue> list(String prefix, String from) {
+    public Iterator<KeyValue> list(String prefix, String from) {
         Rights rights = client.rights();
         return rights.watchDenial(prefix).isPresent()
                 ? Collections.emptyIterator()
                 : snapshot.stream(prefix, from)
-                        .filter(entry ->
-                                rights.allows(Rights.Action.GET, entry.value().key()))
+                        .filter(entry -> rights.allows(Rights.Action.GET, entry.key()))
                         .iterator();
     }
 
     @Override
-    public Optional<AttributedValue> read(String key) {
-        Optional<AttributedValue> found = get(key);
-        notes.got(key, found.isEmpty() ? null : found.get().value(), snapshot.staged());
+    public Optional<KeyValue> read(String key) {
+        Optional<KeyValue> found = get(key);
+        notes.got(key, found.orElse(null), snapshot.staged());
         return found;
     }
 
     @Override
-    public Iterator<AttributedValue> readAll(String prefix) {
-        return notes.listed(prefix, snapshot.staged(), list(prefix), AttributedValue::value);
+    public Iterator<KeyValue> readAll(String prefix) {
+        return notes.listed(prefix, snapshot.staged(), list(prefix));
     }
 
     @Override
-    public Iterator<AttributedValue> readNames(String prefix) {
+    public Iterator<KeyValue> readNames(String prefix) {
         notes.listedNames(prefix, snapshot.staged());
         return list(prefix);
     }
@@ -63,7 +62,7 @@ record SnapshotView(ShownKeys snapshot, KeyWatchers watchers, Principal client, 
         Checks.allow(client.rights().denial(Rights.Action.SET, prefix));
         // A staged deletion hides a key that other members still show.
         Stream<String> onlyStaged = snapshot.staged().stream(prefix, prefix, Stream.empty())
-                .map(each -> each.value().key())
+                .map(each -> each.key())
                 .filter(key -> snapshot.stable().get(key) == null);
         return Stream.concat(snapshot.stable().stream(prefix).map(KeyEntry::key), onlyStaged)
                 .iterator();

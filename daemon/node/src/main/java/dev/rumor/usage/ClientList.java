@@ -1,10 +1,10 @@
 package dev.rumor.usage;
 
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyUsage.Client;
 import dev.rumor.client.KeyUsage.Command;
 import dev.rumor.client.KeyUsage.Kind;
 import dev.rumor.client.KeyUsage.Received;
+import dev.rumor.client.KeyValue;
 import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.wire.questions.UsageCodec.ClientsQuestion;
 import java.time.Instant;
@@ -190,15 +190,14 @@ final class ClientList {
     private Optional<SeenValues> current(String key, boolean isPrefix) {
         return isPrefix
                 ? prefixes.computeIfAbsent(key, this::scan)
-                : Optional.of(
-                        SeenValues.of(shown.get(key).map(AttributedValue::value).orElse(null)));
+                : Optional.of(SeenValues.of(shown.get(key).orElse(null)));
     }
 
     private Optional<SeenValues> scan(String prefix) {
         SeenValues.Builder seen = new SeenValues.Builder();
-        Iterator<AttributedValue> values = shown.stream(prefix).iterator();
+        Iterator<KeyValue> values = shown.stream(prefix).iterator();
         while (values.hasNext() && compared++ < MAX_COMPARED) {
-            seen.add(values.next().value());
+            seen.add(values.next());
         }
         return values.hasNext() ? Optional.empty() : Optional.of(seen.build());
     }

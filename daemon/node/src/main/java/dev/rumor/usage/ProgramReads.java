@@ -3,7 +3,6 @@ package dev.rumor.usage;
 import dev.rumor.api.Batches;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.Principal;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.security.Rights;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +25,14 @@ record ProgramReads(UsageTable table, Consumer<KeyValue> receipts, Set<OpenRead>
     @Override
     public void got(String key, @Nullable KeyValue value, StagedKeys staged) {
         table.note(new Interest(name, key, false), SeenValues.of(value));
-        AttributedValue shown = staged.find(key);
+        KeyValue shown = staged.find(key);
         if (shown != null) {
-            received(shown.value());
+            received(shown);
         }
     }
 
     @Override
-    public <T> Iterator<T> listed(String prefix, StagedKeys staged, Iterator<T> values, Function<T, KeyValue> toValue) {
+    public Iterator<KeyValue> listed(String prefix, StagedKeys staged, Iterator<KeyValue> values) {
         note(prefix);
         visible(prefix, staged).forEach(this::received);
         return new Iterator<>() {
@@ -50,9 +48,9 @@ record ProgramReads(UsageTable table, Consumer<KeyValue> receipts, Set<OpenRead>
             }
 
             @Override
-            public T next() {
-                T next = values.next();
-                seen.add(toValue.apply(next));
+            public KeyValue next() {
+                KeyValue next = values.next();
+                seen.add(next);
                 return next;
             }
         };

@@ -7,7 +7,6 @@ import dev.rumor.keys.watch.StagedKeys;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,7 @@ public interface ReadNotes {
     default void got(String key, @Nullable KeyValue value, StagedKeys staged) {}
 
     /// Returns the same values.
-    default <T> Iterator<T> listed(
-            String prefix, StagedKeys staged, Iterator<T> values, Function<T, KeyValue> toValue) {
+    default Iterator<KeyValue> listed(String prefix, StagedKeys staged, Iterator<KeyValue> values) {
         return values;
     }
 

@@ -97,8 +97,8 @@ public final class ClientSide {
     }
 
     public static KeyBatch decode(WatchReply reply) {
-        KeyMessages.Events events = KeyMessages.fromProtobuf(reply);
-        return new KeyBatch(events.list(), reply.getEnd(), events.attributes(), List.copyOf(reply.getReadableList()));
+        List<KeyEvent> events = KeyMessages.fromProtobuf(reply);
+        return new KeyBatch(events, reply.getEnd(), List.copyOf(reply.getReadableList()));
     }
 
     public static CatalogBatch decode(CatalogReply reply) {

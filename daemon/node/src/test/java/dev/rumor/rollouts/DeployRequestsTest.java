@@ -337,7 +337,8 @@ class DeployRequestsTest {
 
         assertThat(values("u/")).containsExactly("a=old", "gone=old");
         assertThat(client.readHistory(HistoryQuery.ofPrefix("u/")).entries().subList(0, 3))
-                .allMatch(each -> each.attributes().isRevert() && each.message().contains(id));
+                .allMatch(each ->
+                        each.value().attributes().isRevert() && each.message().contains(id));
         assertThat(client.deploy(quick(set("u/a", "old"))).rollout()).isEmpty();
     }
 

@@ -99,7 +99,7 @@ class KeyUsersTest {
     private static String stage(KeyChange... changes) {
         String id = asking.startRollout(plan(changes)).join().id();
         until(() -> web.inspecting()
-                .getAttributed(changes[0].key(), "")
+                .get(changes[0].key(), "")
                 .join()
                 .filter(each -> each.attributes().isStaged())
                 .isPresent());

@@ -184,11 +184,7 @@ class RolloutClusterTest {
         until(() -> copy.received.size() >= 2);
         assertThat(copy.received).containsExactly("new", "new");
         Session session = session(canary, "admin");
-        assertThat(session.getAttributed("p", "")
-                        .join()
-                        .orElseThrow()
-                        .attributes()
-                        .isStaged())
+        assertThat(session.get("p", "").join().orElseThrow().attributes().isStaged())
                 .isFalse();
         assertFails(session.rollouts().abort(id, ""), ErrorCode.CONDITION_FAILED, "already ended: completed");
         watch.close();

@@ -66,7 +66,7 @@ class WatcherProtocolTest {
                 marks.isEmpty() || !(event instanceof KeyEvent.Live);
                 event = watch.next()) {
             if (event instanceof KeyEvent.Changed(KeyValue value)) {
-                marks.put(value.key(), watch.attributes().isRevert());
+                marks.put(value.key(), value.attributes().isRevert());
             }
         }
         return marks;
@@ -91,7 +91,7 @@ class WatcherProtocolTest {
 
         start(durable);
         assertThat(client.readHistory(HistoryQuery.ofKey("b")).entries())
-                .map(each -> each.attributes().isRevert())
+                .map(each -> each.value().attributes().isRevert())
                 .startsWith(true, false);
         try (KeyWatch watch = client.watch("", "")) {
             assertThat(marks(watch)).isEqualTo(Map.of("a", true));

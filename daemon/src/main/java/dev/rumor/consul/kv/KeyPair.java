@@ -1,6 +1,5 @@
 package dev.rumor.consul.kv;
 
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyValue;
 import dev.rumor.consul.index.ContentHash;
 import dev.rumor.consul.index.ContentVersion;
@@ -18,9 +17,8 @@ record KeyPair(String key, byte[] value, long flags, Instant written, long hash)
         return new KeyPair(key, value, flags, written, ContentHash.add(ContentHash.add(flags, key), value));
     }
 
-    static KeyPair of(AttributedValue stored) {
-        KeyValue value = stored.value();
-        return of(value.key(), value.value(), stored.attributes().flags(), value.time());
+    static KeyPair of(KeyValue value) {
+        return of(value.key(), value.value(), value.attributes().flags(), value.time());
     }
 
     KeyPair withoutValue() {

@@ -2,7 +2,7 @@ package dev.rumor.consul.kv;
 
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
-import dev.rumor.client.AttributedValue;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consul.index.ContentHash;
 import dev.rumor.consul.index.ContentVersion;
@@ -86,7 +86,7 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
         if (!isOneKey()) {
             return compute(keys, isSmall(view.list(key)), () -> list(keys));
         }
-        Optional<AttributedValue> found = view.read(key);
+        Optional<KeyValue> found = view.read(key);
         return compute(
                 keys,
                 found.isEmpty() || size(found.get()) <= Worker.MAX_LOOP_BYTES,
@@ -102,7 +102,7 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
         return Worker.RESPONSES.run(task);
     }
 
-    private static boolean isSmall(Iterator<AttributedValue> values) {
+    private static boolean isSmall(Iterator<KeyValue> values) {
         long bytes = 0;
         while (bytes <= Worker.MAX_LOOP_BYTES && values.hasNext()) {
             bytes += size(values.next());
@@ -110,11 +110,11 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
         return bytes <= Worker.MAX_LOOP_BYTES;
     }
 
-    private static int size(AttributedValue stored) {
-        return PAIR_BYTES + stored.value().key().length() + stored.value().value().length;
+    private static int size(KeyValue stored) {
+        return PAIR_BYTES + stored.key().length() + stored.value().length;
     }
 
-    private QueryResult single(NumberedKeys keys, Optional<AttributedValue> found) {
+    private QueryResult single(NumberedKeys keys, Optional<KeyValue> found) {
         if (found.isEmpty()) {
             return QueryResult.notFound(keys.versionOfMissing(key));
         }
@@ -133,7 +133,7 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
 
     private Reading list(NumberedKeys keys) {
         KeyView view = keys.view();
-        Iterator<AttributedValue> values = form == Form.PAIRS ? view.readAll(key) : view.readNames(key);
+        Iterator<KeyValue> values = form == Form.PAIRS ? view.readAll(key) : view.readNames(key);
         // Spring watches its prefixes in turn, so an empty one must end when any other key changes.
         boolean watchesAll = !values.hasNext() && form == Form.PAIRS;
         QueryResult result = values.hasNext() || key.isEmpty() && !watchesAll
@@ -154,7 +154,7 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
             this.keys = keys;
         }
 
-        QueryResult encode(Iterator<AttributedValue> values) {
+        QueryResult encode(Iterator<KeyValue> values) {
             byte[] body = JsonBytes.of(json -> {
                 json.writeStartArray();
                 while (values.hasNext()) {

@@ -175,7 +175,7 @@ final class Transaction {
     private void getTree(String prefix) {
         int start = results.size();
         view.readAll(prefix).forEachRemaining(stored -> {
-            if (!writes.containsKey(stored.value().key())) {
+            if (!writes.containsKey(stored.key())) {
                 addResult(KeyPair.of(stored));
                 JsonBytes.checkSize((long) results.size() * KeyQuery.PAIR_BYTES);
             }
@@ -228,9 +228,7 @@ final class Transaction {
     }
 
     private KeyChange ifUnchanged(KeyChange change) {
-        return view.get(change.key())
-                .map(stored -> change.ifMatch(stored.value().id()))
-                .orElseGet(change::ifAbsent);
+        return view.get(change.key()).map(stored -> change.ifMatch(stored.id())).orElseGet(change::ifAbsent);
     }
 
     ApiResponse toResponse() {

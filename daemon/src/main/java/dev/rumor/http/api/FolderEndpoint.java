@@ -1,7 +1,6 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.KeyView;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.text.JsonObject;
@@ -50,10 +49,10 @@ record FolderEndpoint(Sessions sessions) {
 
     private static JsonObject page(KeyView view, String prefix, String from, int limit, int preview) {
         List<JsonObject> entries = new ArrayList<>();
-        Iterator<AttributedValue> values = view.list(prefix, from);
+        Iterator<KeyValue> values = view.list(prefix, from);
         while (entries.size() < limit && values.hasNext()) {
-            AttributedValue each = values.next();
-            String key = each.value().key();
+            KeyValue each = values.next();
+            String key = each.key();
             int end = key.indexOf(SEPARATOR, prefix.length());
             if (end < 0) {
                 entries.add(describe(each, preview));
@@ -63,11 +62,10 @@ record FolderEndpoint(Sessions sessions) {
             }
         }
         JsonObject page = new JsonObject().put("entries", entries);
-        return values.hasNext() ? page.put("next", values.next().value().key()) : page;
+        return values.hasNext() ? page.put("next", values.next().key()) : page;
     }
 
-    private static JsonObject describe(AttributedValue stored, int preview) {
-        KeyValue value = stored.value();
+    private static JsonObject describe(KeyValue value, int preview) {
         JsonObject json = new JsonObject()
                 .put("key", value.key())
                 .put("size", KeyEndpoint.size(value) - value.key().length())
@@ -78,11 +76,11 @@ record FolderEndpoint(Sessions sessions) {
         if (value.whileUp()) {
             json.put("while_up", true);
         }
-        if (stored.attributes().flags() != 0) {
+        if (value.attributes().flags() != 0) {
             // JavaScript would round a number of 64 bits.
-            json.put("flags", Long.toUnsignedString(stored.attributes().flags()));
+            json.put("flags", Long.toUnsignedString(value.attributes().flags()));
         }
-        if (stored.attributes().isStaged()) {
+        if (value.attributes().isStaged()) {
             json.put("staged", true);
         }
         if (preview > 0) {

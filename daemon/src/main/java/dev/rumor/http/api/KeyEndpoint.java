@@ -3,7 +3,6 @@ package dev.rumor.http.api;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -67,7 +66,7 @@ final class KeyEndpoint {
         boolean wantsHistory = flag(request, "history");
         Session session = reading(request, wantsHistory ? sessions.of(request).inspecting() : sessions.of(request));
         // A request for the history also waits here, so that it does not occupy the limit while it waits.
-        return ApiResponse.after(session.getAttributed(key, after), value -> {
+        return ApiResponse.after(session.get(key, after), value -> {
             if (wantsHistory) {
                 return histories.run(request, () -> ApiResponse.after(session.history(key, ""), KeyEndpoint::history));
             }
@@ -78,9 +77,8 @@ final class KeyEndpoint {
         });
     }
 
-    private static ApiResponse value(ApiRequest request, AttributedValue attributed) {
-        KeyValue value = attributed.value();
-        KeyAttributes attributes = attributed.attributes();
+    private static ApiResponse value(ApiRequest request, KeyValue value) {
+        KeyAttributes attributes = value.attributes();
         String id = value.id().toString();
         Preconditions conditions = Preconditions.of(request);
         if (!conditions.passesIfMatch(id)) {
@@ -95,8 +93,7 @@ final class KeyEndpoint {
         return request.prefers(ApiResponse.JSON, BYTES)
                 ? ApiResponse.encoding(
                         size(value),
-                        () -> ApiResponse.of(
-                                status, ApiResponse.JSON, headers, RolloutJson.value(value, attributes) + "\n"))
+                        () -> ApiResponse.of(status, ApiResponse.JSON, headers, RolloutJson.value(value) + "\n"))
                 : new ApiResponse.Full(status, BYTES, headers, value.value());
     }
 

@@ -104,7 +104,7 @@ final class KeyListEndpoint {
     private static KeyBatch withReset(KeyBatch batch) {
         List<KeyEvent> events = new ArrayList<>(List.of(new KeyEvent.Reset()));
         events.addAll(batch.events());
-        return new KeyBatch(events, batch.isLast(), batch.attributes());
+        return new KeyBatch(events, batch.isLast());
     }
 
     /// @param clearsCursor whether the first event has an empty id, so that a browser reconnects without a cursor
@@ -152,9 +152,8 @@ final class KeyListEndpoint {
             case KeyEvent.Reset reset -> "event: reset\n";
             case KeyEvent.Live live -> "id: " + (usesSuffixes ? id(live.cursor()) : live.cursor()) + "\nevent: live\n";
         };
-        JsonObject data = event instanceof KeyEvent.Changed(KeyValue value)
-                ? RolloutJson.value(value, batch.attributesOf(value))
-                : JsonFormat.event(event);
+        JsonObject data =
+                event instanceof KeyEvent.Changed(KeyValue value) ? RolloutJson.value(value) : JsonFormat.event(event);
         return fields + "data: " + data + "\n\n";
     }
 }

@@ -145,7 +145,7 @@ final class NamedWatchEndpoint {
 
         private static JsonObject json(KeyEvent event, KeyBatch batch) {
             return switch (event) {
-                case KeyEvent.Changed(KeyValue value) -> RolloutJson.value(value, batch.attributesOf(value));
+                case KeyEvent.Changed(KeyValue value) -> RolloutJson.value(value);
                 case KeyEvent.Live(String cursor) -> new JsonObject().put("ack", cursor);
                 case KeyEvent.Reset _, KeyEvent.Conflict _ -> JsonFormat.event(event);
             };

@@ -3,7 +3,6 @@ package dev.rumor.client.cli;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
@@ -123,8 +122,7 @@ public final class DeleteCommand implements Callable<Integer> {
         RumorClient client = daemon.current();
         List<InputKey> keys = new ArrayList<>();
         KeyDiff diff = new KeyDiff(stdio.out(), json, hide.values());
-        client.forEachStableKey(prefix, stable -> {
-            KeyValue value = stable.value();
+        client.forEachStableKey(prefix, value -> {
             keys.add(InputKey.delete(value.key()));
             if (dryRun) {
                 diff.print(KeyChange.delete(value.key()), value);

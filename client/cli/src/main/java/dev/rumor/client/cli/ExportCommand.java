@@ -1,6 +1,6 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.AttributedValue;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
@@ -61,10 +61,10 @@ public final class ExportCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "PREFIX and --prefix cannot be combined");
         }
         try (RumorClient client = node.connect()) {
-            List<AttributedValue> values = new ArrayList<>(); // a lost connection must not leave half a backup
+            List<KeyValue> values = new ArrayList<>(); // a lost connection must not leave half a backup
             client.forEachStableKey(prefixOption == null ? prefix : prefixOption, values::add);
-            for (AttributedValue each : values) {
-                JsonObject json = JsonFormat.value(each.value());
+            for (KeyValue each : values) {
+                JsonObject json = JsonFormat.value(each);
                 long flags = each.attributes().flags();
                 // A string, because jq and JavaScript round numbers of 64 bits.
                 stdio.out().println(flags == 0 ? json : json.put(KeyLine.FLAGS, Long.toUnsignedString(flags)));

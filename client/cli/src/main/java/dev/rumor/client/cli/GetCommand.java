@@ -1,6 +1,5 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -73,9 +72,8 @@ public final class GetCommand implements Callable<Integer> {
     public Integer call() {
         boolean isTerminal = stdio.printsToTerminal();
         try (RumorClient client = history ? node.connect() : node.connect(node.identity(isTerminal))) {
-            Optional<AttributedValue> value = stable
-                    ? client.getStable(key, after, node.timeout())
-                    : client.getWithAttributes(key, after, node.timeout());
+            Optional<KeyValue> value =
+                    stable ? client.getStable(key, after, node.timeout()) : client.get(key, after, node.timeout());
             if (history) {
                 printHistory(client.history(key));
             } else {
@@ -86,10 +84,9 @@ public final class GetCommand implements Callable<Integer> {
         }
     }
 
-    private void print(AttributedValue attributed, boolean isTerminal) {
-        KeyValue value = attributed.value();
+    private void print(KeyValue value, boolean isTerminal) {
         if (json) {
-            stdio.out().println(RolloutJson.value(value, attributed.attributes()));
+            stdio.out().println(RolloutJson.value(value));
         } else if (isTerminal) {
             stdio.out().println(TerminalText.escape(value.value()));
         } else {

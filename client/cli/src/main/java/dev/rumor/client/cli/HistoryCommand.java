@@ -1,12 +1,12 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.Purged;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
@@ -164,8 +164,8 @@ final class HistoryCommand implements Callable<Integer> {
                 new HistoryFilter(Objects.requireNonNullElse(since, Instant.EPOCH), Optional.ofNullable(author));
         HistoryReader entries = new HistoryReader(client, query, filter);
         if (!query.isPrefix()) {
-            client.getWithAttributes(query.key(), "", Duration.ZERO)
-                    .map(AttributedValue::attributes)
+            client.get(query.key(), "", Duration.ZERO)
+                    .map(KeyValue::attributes)
                     .filter(KeyAttributes::isStaged)
                     .ifPresent(staged -> stdio.printError("this node shows a value of the rollout " + staged.rollout()
                             + ", but the history has only stable values"));

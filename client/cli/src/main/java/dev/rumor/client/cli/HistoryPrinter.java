@@ -76,7 +76,7 @@ final class HistoryPrinter {
     }
 
     private static String message(HistoryEntry entry) {
-        return entry.attributes().isLate()
+        return entry.value().attributes().isLate()
                 ? ("(may have restored a deleted key) " + entry.message()).strip()
                 : entry.message();
     }

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutReport;
@@ -68,8 +67,7 @@ final class ImportPlan {
     /// Call this once for each value of the node.
     ///
     /// @param isOutdated whether other nodes may have a newer value, which the import must replace
-    void compare(AttributedValue stored, boolean prunes, boolean isOutdated) {
-        KeyValue current = stored.value();
+    void compare(KeyValue current, boolean prunes, boolean isOutdated) {
         InputKey wanted = writes.get(current.key());
         boolean isManifest = ManifestKey.matches(current.key());
         if (isManifest && wanted == null) {
@@ -87,7 +85,7 @@ final class ImportPlan {
         } else if (isPermanent
                 && !isOutdated
                 && !staged.contains(current.key())
-                && wanted.attributes().flags() == stored.attributes().flags()
+                && wanted.attributes().flags() == current.attributes().flags()
                 && wanted.change().equals(KeyChange.set(current.key(), current.value()))) {
             writes.remove(current.key());
             unchanged += isManifest ? 0 : 1;

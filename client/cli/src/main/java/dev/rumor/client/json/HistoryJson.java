@@ -26,15 +26,17 @@ public final class HistoryJson {
 
     public static JsonObject entry(HistoryEntry entry) {
         JsonObject json = JsonFormat.value(entry.value());
-        if (entry.attributes().flags() != 0) {
-            json.put("consul_flags", Long.toUnsignedString(entry.attributes().flags()));
+        if (entry.value().attributes().flags() != 0) {
+            json.put(
+                    "consul_flags",
+                    Long.toUnsignedString(entry.value().attributes().flags()));
         }
         entry.author()
                 .ifPresent(author -> json.put("author", author.name()).put("author_verified", author.isVerified()));
         if (!entry.message().isEmpty()) {
             json.put("message", entry.message());
         }
-        if (entry.attributes().isLate()) {
+        if (entry.value().attributes().isLate()) {
             json.put("late", true);
         }
         if (entry.isLost()) {

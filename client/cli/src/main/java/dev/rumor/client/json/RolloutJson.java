@@ -102,7 +102,8 @@ public final class RolloutJson {
     }
 
     /// A staged value names its rollout.
-    public static JsonObject value(KeyValue value, KeyAttributes attributes) {
+    public static JsonObject value(KeyValue value) {
+        KeyAttributes attributes = value.attributes();
         JsonObject json = JsonFormat.value(value);
         return attributes.isStaged() ? json.put("staged", true).put("rollout", attributes.rollout()) : json;
     }

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.FakeDaemon.ClientConnection;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -163,6 +164,7 @@ public final class FakeKeys {
                 new RecordId(FakeDaemon.ORIGIN, 1 + Math.abs(Arrays.hashCode(bytes))),
                 Instant.ofEpochMilli(FakeDaemon.TIME_MILLIS),
                 Optional.empty(),
-                false);
+                false,
+                KeyAttributes.NONE);
     }
 }

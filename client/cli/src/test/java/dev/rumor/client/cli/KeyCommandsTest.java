@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -100,6 +101,7 @@ class KeyCommandsTest {
                 new RecordId(node + "~00000a", 1),
                 Instant.EPOCH,
                 Optional.empty(),
-                false);
+                false,
+                KeyAttributes.NONE);
     }
 }

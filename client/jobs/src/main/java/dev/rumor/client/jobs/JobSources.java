@@ -64,7 +64,7 @@ final class JobSources implements AutoCloseable {
         KeyStateBuilder builder = new KeyStateBuilder(cursor, conflict -> {}, observer.andThen(this::setKeys));
         follow(keyWatch, event -> {
             builder.setReadable(keyWatch.readablePrefixes());
-            builder.handle(event, keyWatch.attributes());
+            builder.handle(event);
         });
         for (String service : services) {
             // The watch of the keys already logs a lost connection.

@@ -3,6 +3,7 @@ package dev.rumor.client.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.JobReport;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
@@ -29,7 +30,16 @@ class JobResultsTest {
         for (String key : keys) {
             int number = values.size() + 1;
             RecordId id = new RecordId("n1~k3f9x2", number);
-            values.put(key, new KeyValue(key, new byte[0], id, Instant.ofEpochMilli(number), Optional.empty(), false));
+            values.put(
+                    key,
+                    new KeyValue(
+                            key,
+                            new byte[0],
+                            id,
+                            Instant.ofEpochMilli(number),
+                            Optional.empty(),
+                            false,
+                            KeyAttributes.NONE));
         }
         KeyWrites writes = new KeyWrites(values, Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
         return new KeyState(String.join(" ", keys), new TreeMap<>(), true, cursor, cursor, 0, writes, null);

@@ -64,20 +64,19 @@ abstract class JobScenario {
     void write(String key, String value, KeyAttributes attributes) {
         writes++;
         byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
-        builder.handle(
-                new KeyEvent.Changed(new KeyValue(
-                        key,
-                        bytes,
-                        new RecordId("n1~k3f9x2", writes),
-                        Instant.ofEpochSecond(writes),
-                        Optional.empty(),
-                        false)),
-                attributes);
+        builder.handle(new KeyEvent.Changed(new KeyValue(
+                key,
+                bytes,
+                new RecordId("n1~k3f9x2", writes),
+                Instant.ofEpochSecond(writes),
+                Optional.empty(),
+                false,
+                attributes)));
     }
 
     /// Shows an earlier write again.
     void show(KeyValue stable) {
-        builder.handle(new KeyEvent.Changed(stable), KeyAttributes.NONE);
+        builder.handle(new KeyEvent.Changed(stable));
     }
 
     void set(String key, String value) {
@@ -111,7 +110,7 @@ abstract class JobScenario {
     }
 
     KeyState state() {
-        builder.handle(new KeyEvent.Live(""), KeyAttributes.NONE);
+        builder.handle(new KeyEvent.Live(""));
         return states.get(states.size() - 1);
     }
 

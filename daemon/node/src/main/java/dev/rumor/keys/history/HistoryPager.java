@@ -151,11 +151,11 @@ public final class HistoryPager {
                         id(write),
                         Instant.ofEpochMilli(write.millis()),
                         expires,
-                        write.lifetime().isWhileUp()),
-                KeyAttributes.NONE
-                        .withFlags(write.flags())
-                        .withRevert(found.isRevert())
-                        .withLate(write.isLate()),
+                        write.lifetime().isWhileUp(),
+                        KeyAttributes.NONE
+                                .withFlags(write.flags())
+                                .withRevert(found.isRevert())
+                                .withLate(write.isLate())),
                 author(write),
                 write.message(),
                 found.followsGap(),

@@ -1,7 +1,7 @@
 package dev.rumor.keys.watch;
 
 import dev.rumor.api.NodeException;
-import dev.rumor.client.AttributedValue;
+import dev.rumor.client.KeyValue;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ public final class KeyWaiters {
 
     private record Waiter(String key, boolean isPrefix, CompletableFuture<Boolean> change) {
 
-        Iterator<AttributedValue> entries(ShownKeys map) {
+        Iterator<KeyValue> entries(ShownKeys map) {
             return (isPrefix ? map.stream(key) : map.get(key).stream()).iterator();
         }
 
@@ -28,8 +28,8 @@ public final class KeyWaiters {
         }
 
         void wakeIfDifferent(ShownKeys before, ShownKeys after) {
-            Iterator<AttributedValue> old = entries(before);
-            Iterator<AttributedValue> current = entries(after);
+            Iterator<KeyValue> old = entries(before);
+            Iterator<KeyValue> current = entries(after);
             while (!change.isDone() && (old.hasNext() || current.hasNext())) {
                 if (old.hasNext() != current.hasNext() || !old.next().equals(current.next())) {
                     wake();

@@ -2,8 +2,6 @@ package dev.rumor.keys.watch;
 
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NodeException;
-import dev.rumor.client.AttributedValue;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.wire.CursorTracker;
@@ -13,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,10 +65,10 @@ public final class KeyWatcher implements AutoCloseable {
     private int suffixBudget;
 
     /// The values that were not sent.
-    private Iterator<AttributedValue> snapshot = Collections.emptyIterator();
+    private Iterator<KeyValue> snapshot = Collections.emptyIterator();
 
     /// The keys that have changed after the snapshot, with their newest values.
-    private Map<String, AttributedValue> changed = new LinkedHashMap<>();
+    private Map<String, KeyValue> changed = new LinkedHashMap<>();
 
     private final Deque<KeyEvent.Conflict> conflicts = new ArrayDeque<>(0);
     private boolean isStarted;
@@ -183,16 +180,16 @@ public final class KeyWatcher implements AutoCloseable {
     }
 
     /// The iterator of a `flatMap` would copy all values of a prefix at once.
-    private Stream<AttributedValue> scan(Function<String, Stream<AttributedValue>> ofPrefix) {
+    private Stream<KeyValue> scan(Function<String, Stream<KeyValue>> ofPrefix) {
         return prefixes.stream().map(ofPrefix).reduce(Stream::concat).orElseGet(Stream::empty);
     }
 
-    void changed(AttributedValue value, WatchCursor after) {
+    void changed(KeyValue value, WatchCursor after) {
         if (isStarted && !needsSnapshot) {
-            if (changed.remove(value.value().key()) == null) { // the new value is the last one
+            if (changed.remove(value.key()) == null) { // the new value is the last one
                 watchers.addRemembered(1);
             }
-            changed.put(value.value().key(), value);
+            changed.put(value.key(), value);
             if (changed.size() > (watchers.remembersTooMuch() ? MIN_CHANGED : MAX_CHANGED)) {
                 forgetChanges();
                 needsSnapshot = true;
@@ -292,14 +289,13 @@ public final class KeyWatcher implements AutoCloseable {
             suffixBudget = 0; // a client can discard its cursor with its values
             events.add(new KeyEvent.Reset());
         }
-        Map<KeyValue, KeyAttributes> attributes = new HashMap<>();
         long bytes = 0;
         int maxBytes = watchers.maxBatchBytes();
         while (snapshot.hasNext() && bytes < maxBytes) {
-            bytes += add(snapshot.next(), events, attributes);
+            bytes += add(snapshot.next(), events);
         }
-        for (Iterator<AttributedValue> next = changed.values().iterator(); next.hasNext() && bytes < maxBytes; ) {
-            bytes += add(next.next(), events, attributes);
+        for (Iterator<KeyValue> next = changed.values().iterator(); next.hasNext() && bytes < maxBytes; ) {
+            bytes += add(next.next(), events);
             next.remove();
             watchers.addRemembered(-1);
         }
@@ -317,7 +313,7 @@ public final class KeyWatcher implements AutoCloseable {
             events.add(new KeyEvent.Live(nextCursor()));
         }
         boolean isLast = isComplete && !follows;
-        send(new KeyBatch(events, isLast, attributes, readable));
+        send(new KeyBatch(events, isLast, readable));
         if (isLast) {
             end();
         }
@@ -342,12 +338,9 @@ public final class KeyWatcher implements AutoCloseable {
     }
 
     /// Returns the size of the event.
-    private static int add(AttributedValue next, List<KeyEvent> events, Map<KeyValue, KeyAttributes> attributes) {
-        events.add(new KeyEvent.Changed(next.value()));
-        if (!next.attributes().isEmpty()) {
-            attributes.put(next.value(), next.attributes());
-        }
-        return size(next.value());
+    private static int add(KeyValue next, List<KeyEvent> events) {
+        events.add(new KeyEvent.Changed(next));
+        return size(next);
     }
 
     private static int size(KeyValue value) {

@@ -1,7 +1,7 @@
 package dev.rumor.keys.watch;
 
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.protocol.log.Origin;
@@ -244,7 +244,7 @@ public final class KeyWatchers {
             passStaged(before, current, position);
         }
         entries.forEach((key, entry) -> {
-            AttributedValue value = KeyMapper.attributed(entry);
+            KeyValue value = KeyMapper.value(entry);
             boolean isStaged = current.staged().find(key) != null;
             index.forEachMatch(key, watcher -> {
                 if (watcher.isStable() || !isStaged) {
@@ -262,8 +262,8 @@ public final class KeyWatchers {
 
     private void passStaged(StagedKeys before, ShownKeys current, WatchCursor position) {
         current.staged().changesSince(before).forEach(staged -> {
-            AttributedValue next = current.changeAfter(staged);
-            RecordId id = next.value().id();
+            KeyValue next = current.changeAfter(staged);
+            RecordId id = next.id();
             // Until a reset, the Java client drops a value that is older than the last one of the same origin.
             boolean looksRepeated = id.origin().equals(staged.id().origin())
                     && id.number() < staged.id().number();

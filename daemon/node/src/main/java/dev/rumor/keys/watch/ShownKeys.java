@@ -1,6 +1,5 @@
 package dev.rumor.keys.watch;
 
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.protocol.log.Origin;
@@ -19,15 +18,15 @@ public record ShownKeys(Snapshot stable, StagedKeys staged) {
         return new ShownKeys(stable, StagedKeys.NONE);
     }
 
-    public Optional<AttributedValue> get(String key) {
+    public Optional<KeyValue> get(String key) {
         return staged.get(key, stable.get(key));
     }
 
-    public Stream<AttributedValue> stream(String prefix) {
+    public Stream<KeyValue> stream(String prefix) {
         return stream(prefix, prefix);
     }
 
-    public Stream<AttributedValue> stream(String prefix, String from) {
+    public Stream<KeyValue> stream(String prefix, String from) {
         return staged.stream(prefix, from, stable.stream(prefix, from));
     }
 
@@ -47,18 +46,17 @@ public record ShownKeys(Snapshot stable, StagedKeys staged) {
         return staged.source().canResume(stable, cursor);
     }
 
-    Stream<AttributedValue> changesSince(Map<Origin, Long> cursor, String prefix) {
+    Stream<KeyValue> changesSince(Map<Origin, Long> cursor, String prefix) {
         return staged.unstaged(stable.changesSince(cursor, prefix).stream());
     }
 
     /// The event for a key that was staged or has returned.
     ///
     /// @param last a staged value of the key, whose id the deletion gets if there is no stable value
-    AttributedValue changeAfter(KeyValue last) {
+    KeyValue changeAfter(KeyValue last) {
         return Optional.ofNullable(staged.find(last.key()))
                 .or(() -> get(last.key()))
-                .orElseGet(() -> new AttributedValue(
-                        new KeyValue(last.key(), null, last.id(), last.time(), Optional.empty(), false),
-                        KeyAttributes.NONE));
+                .orElseGet(() -> new KeyValue(
+                        last.key(), null, last.id(), last.time(), Optional.empty(), false, KeyAttributes.NONE));
     }
 }

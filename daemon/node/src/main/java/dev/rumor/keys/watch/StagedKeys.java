@@ -1,7 +1,5 @@
 package dev.rumor.keys.watch;
 
-import dev.rumor.client.AttributedValue;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.state.entry.KeyEntry;
@@ -24,18 +22,15 @@ public final class StagedKeys {
     public static final StagedKeys NONE = new StagedKeys(StagedValues.NONE);
 
     /// Includes staged deletions.
-    private final NavigableMap<String, AttributedValue> values = new TreeMap<>();
+    private final NavigableMap<String, KeyValue> values = new TreeMap<>();
 
     private final StagedValues source;
 
     private StagedKeys(StagedValues source) {
         this.source = source;
-        source.byKey().forEach((key, entry) -> {
-            AttributedValue plain = KeyMapper.attributed(entry);
-            KeyAttributes marked =
-                    plain.attributes().withRollout(entry.attributes().rollout());
-            values.put(key, new AttributedValue(plain.value(), marked));
-        });
+        source.byKey()
+                .forEach((key, entry) -> values.put(
+                        key, KeyMapper.value(entry, entry.attributes().rollout())));
     }
 
     /// Returns this object if the values are unchanged.
@@ -48,7 +43,7 @@ public final class StagedKeys {
     }
 
     /// The staged value or deletion; null if the key has neither.
-    public @Nullable AttributedValue find(String key) {
+    public @Nullable KeyValue find(String key) {
         return values.get(key);
     }
 
@@ -60,36 +55,35 @@ public final class StagedKeys {
     /// The staged values and deletions with a prefix.
     public Stream<KeyValue> withPrefix(String prefix) {
         return values.tailMap(prefix).values().stream()
-                .map(AttributedValue::value)
                 .takeWhile(each -> each.key().startsWith(prefix));
     }
 
     /// The value that a reader sees.
-    Optional<AttributedValue> get(String key, @Nullable KeyEntry stable) {
-        AttributedValue staged = find(key);
+    Optional<KeyValue> get(String key, @Nullable KeyEntry stable) {
+        KeyValue staged = find(key);
         if (staged == null) {
-            return stable == null ? Optional.empty() : Optional.of(KeyMapper.attributed(stable));
+            return stable == null ? Optional.empty() : Optional.of(KeyMapper.value(stable));
         }
-        return staged.value().isDeleted() ? Optional.empty() : Optional.of(staged);
+        return staged.isDeleted() ? Optional.empty() : Optional.of(staged);
     }
 
     /// The values with a prefix that a reader sees, sorted by key. The stream finds each one when it is needed.
     ///
     /// @param from the smallest key of the result
-    public Stream<AttributedValue> stream(String prefix, String from, Stream<KeyEntry> stable) {
+    public Stream<KeyValue> stream(String prefix, String from, Stream<KeyEntry> stable) {
         String first = values.ceilingKey(from.compareTo(prefix) > 0 ? from : prefix);
         if (first == null || !first.startsWith(prefix)) {
-            return stable.map(KeyMapper::attributed);
+            return stable.map(KeyMapper::value);
         }
-        Stream<AttributedValue> staged = values.tailMap(first).values().stream()
-                .takeWhile(each -> each.value().key().startsWith(prefix))
-                .filter(each -> !each.value().isDeleted());
+        Stream<KeyValue> staged = values.tailMap(first).values().stream()
+                .takeWhile(each -> each.key().startsWith(prefix))
+                .filter(each -> !each.isDeleted());
         return StreamSupport.stream(
                 new Merge(staged.iterator(), unstaged(stable).iterator()), false);
     }
 
-    Stream<AttributedValue> unstaged(Stream<KeyEntry> stable) {
-        return source.unstaged(stable).map(KeyMapper::attributed);
+    Stream<KeyValue> unstaged(Stream<KeyEntry> stable) {
+        return source.unstaged(stable).map(KeyMapper::value);
     }
 
     StagedValues source() {
@@ -98,33 +92,31 @@ public final class StagedKeys {
 
     /// See [StagedValues#changesSince].
     Stream<KeyValue> changesSince(StagedKeys before) {
-        return source.changesSince(before.source).map(KeyMapper::attributed).map(AttributedValue::value);
+        return source.changesSince(before.source).map(KeyMapper::value);
     }
 
     /// Merges two sorted sequences that have no key in common.
-    private static final class Merge extends Spliterators.AbstractSpliterator<AttributedValue> {
+    private static final class Merge extends Spliterators.AbstractSpliterator<KeyValue> {
 
-        private final Iterator<AttributedValue> staged;
-        private final Iterator<AttributedValue> stable;
-        private @Nullable AttributedValue nextStaged;
-        private @Nullable AttributedValue nextStable;
+        private final Iterator<KeyValue> staged;
+        private final Iterator<KeyValue> stable;
+        private @Nullable KeyValue nextStaged;
+        private @Nullable KeyValue nextStable;
 
-        Merge(Iterator<AttributedValue> staged, Iterator<AttributedValue> stable) {
+        Merge(Iterator<KeyValue> staged, Iterator<KeyValue> stable) {
             super(Long.MAX_VALUE, ORDERED);
             this.staged = staged;
             this.stable = stable;
         }
 
         @Override
-        public boolean tryAdvance(Consumer<? super AttributedValue> action) {
-            AttributedValue left = nextStaged == null && staged.hasNext() ? staged.next() : nextStaged;
-            AttributedValue right = nextStable == null && stable.hasNext() ? stable.next() : nextStable;
-            boolean isLeft = right == null
-                    || left != null
-                            && left.value().key().compareTo(right.value().key()) < 0;
+        public boolean tryAdvance(Consumer<? super KeyValue> action) {
+            KeyValue left = nextStaged == null && staged.hasNext() ? staged.next() : nextStaged;
+            KeyValue right = nextStable == null && stable.hasNext() ? stable.next() : nextStable;
+            boolean isLeft = right == null || left != null && left.key().compareTo(right.key()) < 0;
             nextStaged = isLeft ? null : left;
             nextStable = isLeft ? right : null;
-            AttributedValue next = isLeft ? left : right;
+            KeyValue next = isLeft ? left : right;
             if (next != null) {
                 action.accept(next);
             }

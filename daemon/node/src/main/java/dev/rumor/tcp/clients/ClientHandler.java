@@ -426,7 +426,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     fail);
         } else {
             Session keys = request.isStable() ? session.stable() : reader;
-            await(keys.getAttributed(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
+            await(keys.get(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
         }
     }
 

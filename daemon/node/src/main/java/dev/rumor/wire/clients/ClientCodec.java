@@ -6,7 +6,6 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.Consumers.OriginReport;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ErrorCode;
@@ -324,8 +323,8 @@ public final class ClientCodec {
         return message.build();
     }
 
-    private static GetReply.Builder value(AttributedValue value) {
-        return values(List.of(value.value()))
+    private static GetReply.Builder value(KeyValue value) {
+        return values(List.of(value))
                 .setFlags(value.attributes().flags())
                 .setRollout(value.attributes().rollout())
                 .setRevert(value.attributes().isRevert());

@@ -6,7 +6,6 @@ import dev.rumor.api.Consumers.OriginReport;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.RecordBatch;
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
 import dev.rumor.client.KeyValue;
@@ -99,7 +98,7 @@ public sealed interface Reply {
     record Purged(long id, dev.rumor.client.Purged result, Wait waitFor) implements Reply {}
 
     /// The current value of a key.
-    record Value(long id, Optional<AttributedValue> value) implements Reply {}
+    record Value(long id, Optional<KeyValue> value) implements Reply {}
 
     /// The latest writes of a key, the newest first.
     record History(long id, List<KeyValue> writes) implements Reply {}

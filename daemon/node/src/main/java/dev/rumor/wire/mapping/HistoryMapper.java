@@ -42,9 +42,9 @@ public final class HistoryMapper {
         for (HistoryEntry entry : page.entries()) {
             HistoryWrite.Builder write = reply.addWritesBuilder()
                     .setValue(ProtobufMapper.toProtobuf(entry.value()))
-                    .setFlags(entry.attributes().flags())
-                    .setRevert(entry.attributes().isRevert())
-                    .setLate(entry.attributes().isLate())
+                    .setFlags(entry.value().attributes().flags())
+                    .setRevert(entry.value().attributes().isRevert())
+                    .setLate(entry.value().attributes().isLate())
                     .setMessage(entry.message())
                     .setFollowsGap(entry.followsGap())
                     .setLost(entry.isLost());

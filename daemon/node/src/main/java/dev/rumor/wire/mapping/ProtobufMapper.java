@@ -148,9 +148,9 @@ public final class ProtobufMapper {
             if (event instanceof KeyEvent.Changed changed) {
                 reply.addEventsBuilder()
                         .setValue(toProtobuf(changed.value()))
-                        .setFlags(batch.attributesOf(changed.value()).flags())
-                        .setRollout(batch.attributesOf(changed.value()).rollout())
-                        .setRevert(batch.attributesOf(changed.value()).isRevert());
+                        .setFlags(changed.value().attributes().flags())
+                        .setRollout(changed.value().attributes().rollout())
+                        .setRevert(changed.value().attributes().isRevert());
             } else if (event instanceof KeyEvent.Conflict conflict) {
                 reply.addEventsBuilder().setValue(toProtobuf(conflict.winner())).setLost(toProtobuf(conflict.lost()));
             } else if (event instanceof KeyEvent.Reset) {

@@ -60,7 +60,7 @@ class HistoryOfLateWritesTest {
         return host.page("k").entries().stream()
                 .map(each -> each.value().text().orElse("-")
                         + (each.isLost() ? " lost" : "")
-                        + (each.attributes().isLate() ? " late" : ""))
+                        + (each.value().attributes().isLate() ? " late" : ""))
                 .toList();
     }
 

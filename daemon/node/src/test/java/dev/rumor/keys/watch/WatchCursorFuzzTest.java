@@ -95,7 +95,7 @@ class WatchCursorFuzzTest {
         map.recordsOf(cursor);
         map.isUnrelatedTo(cursor);
         List<String> changed =
-                KEYS.changesSince(cursor, "").map(each -> each.value().key()).toList();
+                KEYS.changesSince(cursor, "").map(each -> each.key()).toList();
         if (KEYS.canResume(cursor)) {
             assertThat(map.contains(cursor)).isTrue();
             assertThat(changed.contains("deleted") || map.receivedAt(cursor).test(new StateRecordId(WRITER, 2)))

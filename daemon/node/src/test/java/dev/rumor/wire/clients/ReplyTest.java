@@ -12,7 +12,6 @@ import dev.rumor.api.Session;
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Attempt;
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Author;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.CatalogMember;
@@ -112,8 +111,8 @@ class ReplyTest {
                 new Status.Limits(1 << 20, 256 << 20, 512 << 20),
                 "0.1.0",
                 true);
-        KeyValue value = new KeyValue("k", new byte[] {'v'}, ID, TIME, Optional.of(TIME), true);
-        KeyValue deleted = new KeyValue("k", null, ID, TIME, Optional.empty(), false);
+        KeyValue value = new KeyValue("k", new byte[] {'v'}, ID, TIME, Optional.of(TIME), true, KeyAttributes.NONE);
+        KeyValue deleted = new KeyValue("k", null, ID, TIME, Optional.empty(), false, KeyAttributes.NONE);
         List<KeyEvent> events = List.of(
                 new KeyEvent.Reset(),
                 new KeyEvent.Changed(value),
@@ -132,7 +131,7 @@ class ReplyTest {
                         16,
                         RolloutOperations.LIST,
                         List.of(RolloutResults.report(rollout().build()))),
-                new Reply.Value(10, Optional.of(new AttributedValue(value, KeyAttributes.NONE))),
+                new Reply.Value(10, Optional.of(value)),
                 new Reply.History(11, List.of(value, deleted)),
                 result(40, KeyOperations.HISTORY, historyPage(value)),
                 new Reply.Reverted(41, reverted(), WAIT),
@@ -325,7 +324,13 @@ class ReplyTest {
 
     private static HistoryPage historyPage(KeyValue value) {
         Optional<Author> author = Optional.of(new Author("ops", true));
-        HistoryEntry entry = new HistoryEntry(value, KeyAttributes.NONE.withFlags(7), author, "why", true, false);
+        HistoryEntry entry = new HistoryEntry(
+                new KeyValue(
+                        value.key(), value.value(), ID, TIME, value.expires(), true, KeyAttributes.NONE.withFlags(7)),
+                author,
+                "why",
+                true,
+                false);
         return new HistoryPage(List.of(entry), "next", Optional.of(TIME));
     }
 

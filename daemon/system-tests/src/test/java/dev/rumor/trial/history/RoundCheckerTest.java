@@ -17,6 +17,7 @@ import static dev.rumor.trial.history.Operation.Outcome.STORED;
 import static dev.rumor.trial.history.Operation.Outcome.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait.Quorum;
@@ -171,7 +172,8 @@ class RoundCheckerTest {
     @Test
     void aDamagedValueHasAnotherLabel() {
         byte[] bytes = Values.bytes("v7-100");
-        KeyValue value = new KeyValue("k", bytes, new RecordId("n1~000000", 1), at(0), Optional.empty(), false);
+        KeyValue value = new KeyValue(
+                "k", bytes, new RecordId("n1~000000", 1), at(0), Optional.empty(), false, KeyAttributes.NONE);
         assertThat(Values.label(value)).isEqualTo("v7-100");
         bytes[99]++;
         assertThat(Values.label(value)).startsWith("damaged value");

@@ -42,7 +42,7 @@ public final class SkippedKeys {
     public Set<String> list(RumorClient client) {
         Set<String> all = new HashSet<>(keys);
         for (String prefix : prefixes) {
-            client.forEachStableKey(prefix, each -> all.add(each.value().key()));
+            client.forEachStableKey(prefix, each -> all.add(each.key()));
         }
         return all;
     }

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.signing;
 
-import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryQuery;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 record StoredManifests(RumorClient client) {
 
     Optional<KeyValue> value(String key) {
-        return client.getStable(key, "", Duration.ZERO).map(AttributedValue::value);
+        return client.getStable(key, "", Duration.ZERO);
     }
 
     /// Also returns nothing if the client may not get the key.
@@ -57,10 +56,7 @@ record StoredManifests(RumorClient client) {
     /// The hashes of the stable values, by key.
     Map<String, String> hashes(String prefix) {
         Map<String, String> hashes = new HashMap<>();
-        client.forEachStableKey(
-                prefix,
-                each -> hashes.put(
-                        each.value().key(), Manifest.hash(each.value().value())));
+        client.forEachStableKey(prefix, each -> hashes.put(each.key(), Manifest.hash(each.value())));
         return hashes;
     }
 }

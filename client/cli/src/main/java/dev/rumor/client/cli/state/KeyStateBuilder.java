@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.state;
 
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
@@ -58,9 +57,9 @@ public final class KeyStateBuilder {
         readable = prefixes;
     }
 
-    public void handle(KeyEvent event, KeyAttributes attributes) {
+    public void handle(KeyEvent event) {
         if (event instanceof KeyEvent.Changed changed) {
-            change(changed.value(), attributes);
+            change(changed.value());
         } else if (event instanceof KeyEvent.Conflict conflict) {
             conflicts.accept(conflict);
         } else if (event instanceof KeyEvent.Reset) {
@@ -97,15 +96,15 @@ public final class KeyStateBuilder {
         }
     }
 
-    private void change(KeyValue value, KeyAttributes attributes) {
-        if (attributes.isStaged()) {
+    private void change(KeyValue value) {
+        if (value.attributes().isStaged()) {
             staged.put(value.key(), value);
         } else {
             staged.remove(value.key());
         }
         if (value.isDeleted()) {
             keys.remove(value.key());
-            if (!attributes.isStaged()) {
+            if (!value.attributes().isStaged()) {
                 noteRemoval(KeyWrites.Change.of(value));
             }
         } else {
@@ -115,7 +114,7 @@ public final class KeyStateBuilder {
         if (reverted.size() > keys.size() + MAX_REVERTED_DELETIONS) {
             reverted.retainAll(keys.keySet()); // RevertedKeys finds the others in the history
         }
-        if (attributes.isRevert()) {
+        if (value.attributes().isRevert()) {
             reverted.add(value.key());
         } else {
             reverted.remove(value.key());

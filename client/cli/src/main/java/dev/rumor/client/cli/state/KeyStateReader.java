@@ -37,7 +37,7 @@ public final class KeyStateReader {
             KeyStateBuilder builder = new KeyStateBuilder(cursor, conflicts, observer.andThen(publish));
             watch.forEachRemaining(event -> {
                 builder.setReadable(watch.readablePrefixes());
-                builder.handle(event, watch.attributes());
+                builder.handle(event);
             });
         });
     }

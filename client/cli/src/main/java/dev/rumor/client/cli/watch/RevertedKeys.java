@@ -47,6 +47,7 @@ interface RevertedKeys {
 
     private static boolean isDeletedByRevert(String key, RumorClient client) {
         return client.readHistory(HistoryQuery.ofKey(key).limit(1)).entries().stream()
-                .anyMatch(last -> last.value().isDeleted() && last.attributes().isRevert());
+                .anyMatch(last ->
+                        last.value().isDeleted() && last.value().attributes().isRevert());
     }
 }

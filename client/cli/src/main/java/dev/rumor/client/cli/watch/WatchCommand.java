@@ -2,7 +2,6 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
@@ -135,7 +134,7 @@ public final class WatchCommand implements Callable<Integer> {
                 return;
             }
             while (watch.hasNext()) {
-                print(suffixes || !json ? watch.nextWithSuffix() : watch.next(), watch.attributes());
+                print(suffixes || !json ? watch.nextWithSuffix() : watch.next());
                 if (!watch.isReady()) {
                     stdio.out().flush();
                 }
@@ -180,9 +179,9 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    private void print(KeyEvent event, KeyAttributes attributes) {
+    private void print(KeyEvent event) {
         if (json && event instanceof KeyEvent.Changed changed) {
-            stdio.out().println(RolloutJson.value(changed.value(), attributes));
+            stdio.out().println(RolloutJson.value(changed.value()));
         } else if (json) {
             stdio.out().println(JsonFormat.event(event));
         } else if (event instanceof KeyEvent.Changed changed) {

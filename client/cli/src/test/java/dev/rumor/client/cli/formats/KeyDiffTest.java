@@ -3,6 +3,7 @@ package dev.rumor.client.cli.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
@@ -33,7 +34,8 @@ class KeyDiffTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Output out = Stdio.of(InputStream.nullInputStream(), bytes, bytes).out();
         RecordId id = RecordId.parse("n1~k3f9x2/ebnjl7dk1z40");
-        KeyValue old = new KeyValue("k", before.getBytes(UTF_8), id, Instant.EPOCH, Optional.empty(), false);
+        KeyValue old = new KeyValue(
+                "k", before.getBytes(UTF_8), id, Instant.EPOCH, Optional.empty(), false, KeyAttributes.NONE);
         new KeyDiff(out, false, HiddenValues.NONE).print(KeyChange.set("k", after.getBytes(UTF_8)), old);
         out.flush();
         return bytes.toString(UTF_8).lines().toList();

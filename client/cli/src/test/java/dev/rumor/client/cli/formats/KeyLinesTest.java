@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
@@ -200,7 +201,8 @@ class KeyLinesTest {
                         id,
                         Instant.EPOCH,
                         Optional.ofNullable(expires),
-                        change.whileUp()))
+                        change.whileUp(),
+                        KeyAttributes.NONE))
                 + "\n";
     }
 

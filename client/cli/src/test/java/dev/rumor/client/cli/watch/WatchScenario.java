@@ -138,15 +138,14 @@ abstract class WatchScenario {
                     new RecordId(FakeDaemon.ORIGIN, time),
                     Instant.ofEpochSecond(time),
                     Optional.empty(),
-                    false);
+                    false,
+                    KeyAttributes.NONE
+                            .withRollout(write.endsWith("*") ? "r" : "")
+                            .withRevert(write.endsWith("!")));
             if (!isFirst || !value.isDeleted()) {
-                builder.handle(
-                        new KeyEvent.Changed(value),
-                        KeyAttributes.NONE
-                                .withRollout(write.endsWith("*") ? "r" : "")
-                                .withRevert(write.endsWith("!")));
+                builder.handle(new KeyEvent.Changed(value));
             }
         }
-        builder.handle(FakeKeys.LIVE, KeyAttributes.NONE);
+        builder.handle(FakeKeys.LIVE);
     }
 }
