@@ -123,7 +123,7 @@ groups:
           )
 
       # Uses the member list and not `up`, because a daemon that is down can also be missing from the targets.
-      # The second part fires if names are missing: a daemon names at most ten members, and none before release 0.7.
+      # The second part fires if names are missing: a daemon names at most ten members.
       - alert: RumorMemberAbsent
         expr: |
           member:rumor_absent_members:count

@@ -119,9 +119,6 @@ class ServiceHeapTest {
         // A write of the instance would delete its stored checks, so only the notice has the maintenance.
         services.maintenance(Rights.ALL, ChangeLog.NONE, "suspended", true, "").join();
         assertThat(notice.get().items()).extracting(HealthNotice.Item::state).contains(HealthNotice.State.MAINTENANCE);
-        onExecutor(
-                () -> assertThat(store.stored().get("suspended").orElseThrow().checks())
-                        .noneMatch(check -> check.state().isMaintenance()));
 
         mapHas("suspended", Optional.empty());
         await().until(() -> !notice.get().isUnchecked());

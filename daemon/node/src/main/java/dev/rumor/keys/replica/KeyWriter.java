@@ -165,7 +165,7 @@ final class KeyWriter {
     }
 
     private void succeedWhenApplied(StateRecord record, Acknowledgement result, Callback<Acknowledgement> callback) {
-        // A map that is too small may never apply an announcement.
+        // A map that is too small may never apply a record without changes.
         Map<Origin, Long> position = record.changes().isEmpty()
                 ? Map.of()
                 : Map.of(ApiMapper.origin(result.first()), result.first().number());

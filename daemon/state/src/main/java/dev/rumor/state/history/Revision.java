@@ -189,7 +189,7 @@ public record Revision(
         return past == Past.REPEATED && earlier < timestamp && timestamp < timestamp();
     }
 
-    /// The past that release 0.4 reads. It must see a gap in place of omitted renewals, or it would assume an expiry.
+    /// The past in the stored form, which has no constant for omitted renewals.
     public Past storedPast() {
         if (past != Past.REPEATED) {
             return past;
