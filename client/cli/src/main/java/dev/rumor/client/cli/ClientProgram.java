@@ -5,6 +5,7 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HiddenArguments;
 import dev.rumor.client.cli.common.OrphanReaper;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.formats.InputText;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.HostText;
@@ -76,6 +77,7 @@ public final class ClientProgram {
             run("tail", "--from", "start", "--limit", "1");
         }
         run("read");
+        InputText.encodingOf(new byte[0]); // for `import` and `apply`
     }
 
     private static int run(String... arguments) {
