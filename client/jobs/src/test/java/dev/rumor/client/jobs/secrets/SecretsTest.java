@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
 
@@ -33,6 +34,15 @@ class SecretsTest {
         """)
     void aDamagedFileIsEncryptedButAMentionIsNot(String name, String text, boolean expected) {
         assertThat(Secrets.isEncrypted(name, text.getBytes(UTF_8))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aMarkAndCrLfDoNotHideAnEncryptedFile(String encoding) throws IOException {
+        String text = "-----BEGIN AGE ENCRYPTED FILE-----\nYWdl\n-----END AGE ENCRYPTED FILE-----\n";
+        byte[] saved = ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(encoding);
+        assertThat(Secrets.isEncrypted("a", saved)).isTrue();
+        assertThat(Secrets.masked("a", saved)).isEqualTo(Secrets.masked("a", text.getBytes(UTF_8)));
     }
 
     @Test
