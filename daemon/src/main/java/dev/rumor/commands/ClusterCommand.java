@@ -9,7 +9,7 @@ import dev.rumor.daemon.DaemonNode;
 import dev.rumor.daemon.NodeLifecycle;
 import dev.rumor.host.KeyMemory;
 import dev.rumor.http.api.HttpSettings;
-import dev.rumor.node.Config;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.node.Rumor;
 import dev.rumor.program.Logging;
@@ -110,7 +110,7 @@ final class ClusterCommand implements Callable<Integer> {
     }
 
     /// @param storage where the records are stored, in words
-    private record Plan(List<Config> configs, String storage, Optional<Duration> sendInterval) {}
+    private record Plan(List<NodeConfig> configs, String storage, Optional<Duration> sendInterval) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -129,7 +129,7 @@ final class ClusterCommand implements Callable<Integer> {
                 new VersionBroadcaster(plan.configs.size(), spec.commandLine().getOut());
         List<DaemonNode> started = new ArrayList<>();
         try {
-            for (Config each : plan.configs) {
+            for (NodeConfig each : plan.configs) {
                 List<Address> seeds =
                         started.stream().map(node -> node.rumor().address()).toList();
                 started.add(DaemonNode.start(each.with(NodeSettings.SEEDS, seeds), versions.observer(each.name())));
@@ -165,7 +165,7 @@ final class ClusterCommand implements Callable<Integer> {
     private Plan plan(TemporaryDirectory temporary) {
         try {
             ConfigSources sources = sources(Map.of());
-            Optional<Path> path = Config.dataDir(sources, temporary::path);
+            Optional<Path> path = NodeConfig.dataDir(sources, temporary::path);
             String storage = path.map(each -> (temporary.exists() ? "temporary data in " : "data in ") + each)
                     .orElse("ephemeral");
             return new Plan(configs(sources, path), storage, sources.find(ProgramSettings.SEND_INTERVAL));
@@ -174,14 +174,14 @@ final class ClusterCommand implements Callable<Integer> {
         }
     }
 
-    private List<Config> configs(ConfigSources sources, Optional<Path> data) {
+    private List<NodeConfig> configs(ConfigSources sources, Optional<Path> data) {
         int count = sources.get(ProgramSettings.NODES);
         int basePort = sources.get(ProgramSettings.BASE_PORT);
         int maxBasePort = MAX_PORT - HTTP_PORT_OFFSET - count + 1;
         if (basePort > maxBasePort) {
             throw sources.outOfRange(ProgramSettings.BASE_PORT, "0 to " + maxBasePort);
         }
-        List<Config> configs = new ArrayList<>();
+        List<NodeConfig> configs = new ArrayList<>();
         for (int k = 0; k < count; k++) {
             String name = "n" + (k + 1);
             int port = basePort == 0 ? 0 : basePort + k;

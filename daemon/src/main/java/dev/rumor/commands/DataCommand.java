@@ -5,7 +5,7 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
-import dev.rumor.node.Config;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.StoppedNode;
 import dev.rumor.program.LogLineFormat;
 import dev.rumor.program.Logging;
@@ -91,7 +91,7 @@ final class DataCommand implements Runnable {
             try {
                 ConfigSources sources =
                         SettingOptions.arguments(spec).addTo(new ConfigSources(ProgramSettings.DAEMON), environment);
-                return Config.dataDir(sources, () -> StoppedNode.defaultPath(sources))
+                return NodeConfig.dataDir(sources, () -> StoppedNode.defaultPath(sources))
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "an ephemeral node has no data directory; use --data-dir"));
             } catch (IllegalArgumentException invalid) {

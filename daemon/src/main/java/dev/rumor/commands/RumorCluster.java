@@ -11,7 +11,7 @@ import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.daemon.NodeLifecycle;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.node.Config;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.node.Rumor;
 import dev.rumor.program.TemporaryDirectory;
@@ -112,7 +112,8 @@ public final class RumorCluster implements BenchCluster {
         if (secret != null) {
             settings.put("secret-file", secret.toString());
         }
-        nodes.add(DaemonNode.start(Config.of(settings).with(NodeSettings.SEEDS, addresses()), new TrafficCounter()));
+        nodes.add(
+                DaemonNode.start(NodeConfig.of(settings).with(NodeSettings.SEEDS, addresses()), new TrafficCounter()));
         return nodes.getLast().rumor();
     }
 

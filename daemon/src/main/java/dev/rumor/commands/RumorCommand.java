@@ -97,7 +97,7 @@ public final class RumorCommand implements Runnable {
 
     /// The name of a daemon that is started with `--data-dir`, and without `--name`.
     private static String defaultNodeName() {
-        return dev.rumor.node.Config.of(Map.of("data-dir", ".")).name();
+        return dev.rumor.node.NodeConfig.of(Map.of("data-dir", ".")).name();
     }
 
     @Override

@@ -13,7 +13,8 @@ import dev.rumor.http.HttpLimits;
 import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.net.Sockets;
-import dev.rumor.node.Config;
+import dev.rumor.node.AssembledNode;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.Rumor;
 import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import org.slf4j.Logger;
 @NullMarked
 final class ConsulApi implements AutoCloseable {
 
-    private final Config config;
+    private final NodeConfig config;
     private final Address requestedAddress;
     private final HttpServer server;
     private final Logger log;
@@ -36,7 +37,7 @@ final class ConsulApi implements AutoCloseable {
     ///
     /// @param http the server of Rumor's own API, whose limits and metrics then cover both ports
     /// @throws IOException with a message for the user if the port cannot be bound, or the limits conflict
-    ConsulApi(Config config, Address address, Optional<HttpServer> http, Logger log) throws IOException {
+    ConsulApi(NodeConfig config, Address address, Optional<HttpServer> http, Logger log) throws IOException {
         this.config = config;
         this.log = log;
         this.requestedAddress = address;
@@ -53,7 +54,7 @@ final class ConsulApi implements AutoCloseable {
 
     /// Starts to accept connections.
     void open(Rumor rumor, AgentHost host) {
-        NodeApi node = rumor.host().api();
+        NodeApi node = AssembledNode.of(rumor).api();
         HttpApi.connect(server, node);
         server.setDialect(new ConsulDialect(config.find(ConsulSettings.LOOPBACK_RIGHTS)));
         RouteTable.Options options = new RouteTable.Options(

@@ -2,7 +2,8 @@ package dev.rumor.daemon;
 
 import dev.rumor.client.Address;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.node.Config;
+import dev.rumor.node.AssembledNode;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.util.Optional;
@@ -23,12 +24,12 @@ public final class DaemonNode implements AutoCloseable {
 
     /// @throws IOException with a sentence for the user if the node cannot listen, or cannot use its data
     /// directory
-    public static DaemonNode start(Config config, NodeObserver observer) throws IOException {
+    public static DaemonNode start(NodeConfig config, NodeObserver observer) throws IOException {
         FrontEnds frontEnds = new FrontEnds(config);
         Optional<Rumor> rumor = Optional.empty();
         try {
             frontEnds.bind();
-            rumor = Optional.of(Rumor.start(config, frontEnds.observerWith(observer)));
+            rumor = Optional.of(AssembledNode.start(config, frontEnds.observerWith(observer)));
             frontEnds.open(rumor.get());
             return new DaemonNode(rumor.get(), frontEnds);
         } catch (IOException | RuntimeException failed) {

@@ -7,7 +7,8 @@ import dev.rumor.client.cli.common.Hangup;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.api.HttpSettings;
-import dev.rumor.node.Config;
+import dev.rumor.node.AssembledNode;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.Version;
@@ -40,7 +41,7 @@ public final class DaemonRun {
     private final CompletableFuture<Runnable> onHangup = new CompletableFuture<>();
 
     private final SettingFiles settings;
-    private final Config config;
+    private final NodeConfig config;
 
     /// @throws IllegalArgumentException with a sentence for the user if a setting is invalid
     public DaemonRun(SettingArguments arguments, Stdio stdio, Map<String, String> environment) {
@@ -72,7 +73,7 @@ public final class DaemonRun {
         limitAddressCache();
         logStart(config);
         DaemonNode node = DaemonNode.start(config, NodeObserver.NONE);
-        node.rumor().host().addFileCheck(settings::problems);
+        AssembledNode.of(node.rumor()).addFileCheck(settings::problems);
         return node;
     }
 
@@ -80,14 +81,14 @@ public final class DaemonRun {
         Logger log = LoggerFactory.getLogger("rumor." + config.name());
         DaemonReload reload = new DaemonReload(settings, log);
         onHangup.complete(() -> {
-            reload.run(node.rumor().host().security());
+            reload.run(AssembledNode.of(node.rumor()).security());
             node.reloadServiceFiles();
         });
         notifySystemd(node.rumor(), log);
         // A duplicate keeps running, so that the members can report it.
         if (!node.rumor()
                 .ready()
-                .handle((ready, failure) -> node.rumor().host().isDuplicate())
+                .handle((ready, failure) -> AssembledNode.of(node.rumor()).isDuplicate())
                 .join()) {
             lifecycle.awaitReady();
             printReady(node, config.get(NodeSettings.CLUSTER));
@@ -101,7 +102,7 @@ public final class DaemonRun {
             node.ready()
                     .completeOnTimeout(node, MAX_BOOT_DELAY_SECONDS, TimeUnit.SECONDS)
                     .whenComplete((ready, failure) -> {
-                        if (failure == null || node.host().isDuplicate()) {
+                        if (failure == null || AssembledNode.of(node).isDuplicate()) {
                             SystemdNotifier.ready(socket, log);
                         }
                     });
@@ -109,7 +110,7 @@ public final class DaemonRun {
     }
 
     /// Called before anything can fail, so that each log begins with the version and the configuration.
-    private static void logStart(Config config) {
+    private static void logStart(NodeConfig config) {
         LoggerFactory.getLogger("rumor." + config.name())
                 .info(
                         "starting Rumor {} on Java {}: cluster {}, listen address {}, HTTP address {}, "

@@ -12,7 +12,8 @@ import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.http.api.Metrics;
 import dev.rumor.net.Sockets;
-import dev.rumor.node.Config;
+import dev.rumor.node.AssembledNode;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.Rumor;
 import dev.rumor.program.ProgramSettings;
 import dev.rumor.protocol.Effect;
@@ -50,14 +51,14 @@ final class FrontEnds implements AutoCloseable {
         public void observe(Event event, List<Effect> effects) {}
     }
 
-    private final Config config;
+    private final NodeConfig config;
     private final Logger log;
     private final Map<Kind, Bound> bound = new EnumMap<>(Kind.class);
     private Optional<ServiceDirectory> serviceFiles = Optional.empty();
     private Optional<Metrics> metrics = Optional.empty();
     private NodeObserver observer = NodeObserver.NONE;
 
-    FrontEnds(Config config) {
+    FrontEnds(NodeConfig config) {
         this.config = config;
         this.log = LoggerFactory.getLogger("rumor." + config.name());
     }
@@ -72,7 +73,8 @@ final class FrontEnds implements AutoCloseable {
         DnsServer dns = new DnsServer(address.get(), config.get(ProgramSettings.DATACENTER), zone, log);
         bound.put(
                 Kind.DNS,
-                new Bound(dns.address(), rumor -> dns.open(rumor.host().api()), dns::close));
+                new Bound(
+                        dns.address(), rumor -> dns.open(AssembledNode.of(rumor).api()), dns::close));
         return Optional.of(dns);
     }
 
@@ -108,7 +110,7 @@ final class FrontEnds implements AutoCloseable {
                     ? "'" + TerminalText.escape(client.rights().name()) + "' at "
                     : "";
             log.info("stopping, as requested through the Consul API by client {}{}", name, client.address());
-            rumor.host().setHostStopping();
+            AssembledNode.of(rumor).setHostStopping();
             Thread.startVirtualThread(rumor::close);
         };
         return new AgentHost(address(Kind.DNS), metrics, this::reloadServiceFiles, stop);
@@ -125,15 +127,15 @@ final class FrontEnds implements AutoCloseable {
 
     /// Starts to answer.
     void open(Rumor rumor) {
-        Services services = ServiceDirectory.servicesOf(rumor.host().api());
+        Services services = ServiceDirectory.servicesOf(AssembledNode.of(rumor).api());
         // Without a directory, the services from the files of an earlier start must not remain.
         serviceFiles.ifPresentOrElse(
                 files -> files.follow(services), () -> services.replaceFromFiles(List.of(), List.of()));
-        serviceFiles.ifPresent(files -> rumor.host().addFileCheck(files::problems));
+        serviceFiles.ifPresent(files -> AssembledNode.of(rumor).addFileCheck(files::problems));
         bound.forEach((kind, each) -> {
             each.open().accept(rumor);
             if (kind != Kind.DNS && !config.isSecured()) {
-                Config.warnIfReachable(each.address(), log);
+                NodeConfig.warnIfReachable(each.address(), log);
             }
         });
     }

@@ -18,7 +18,8 @@ import dev.rumor.http.api.Routes;
 import dev.rumor.monitor.DaemonMetrics;
 import dev.rumor.monitor.SpreadTracker;
 import dev.rumor.net.Sockets;
-import dev.rumor.node.Config;
+import dev.rumor.node.AssembledNode;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.node.Rumor;
 import dev.rumor.protocol.cluster.Details;
@@ -39,7 +40,7 @@ import org.slf4j.Logger;
 /// Starts the HTTP server of a node and connects it to the node. [Routes] lists the paths.
 final class HttpApi implements AutoCloseable {
 
-    private final Config config;
+    private final NodeConfig config;
     private final Address requestedAddress;
     private final HttpServer server;
     private final DaemonMetrics metrics;
@@ -48,7 +49,7 @@ final class HttpApi implements AutoCloseable {
     /// Binds the port. Connections are accepted after [#open].
     ///
     /// @throws IOException with a message for the user if the port cannot be bound, or the limits conflict
-    HttpApi(Config config, Address address, Logger log) throws IOException {
+    HttpApi(NodeConfig config, Address address, Logger log) throws IOException {
         this.config = config;
         this.requestedAddress = address;
         AtomicLongArray drops = new AtomicLongArray(HttpDropReason.values().length);
@@ -56,7 +57,7 @@ final class HttpApi implements AutoCloseable {
         this.metrics = new DaemonMetrics(server, drops);
     }
 
-    static HttpLimits limits(Config config, Logger log) throws IOException {
+    static HttpLimits limits(NodeConfig config, Logger log) throws IOException {
         long maxFiles = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                         && system.getMaxFileDescriptorCount() > 0
                 ? system.getMaxFileDescriptorCount()
@@ -96,7 +97,7 @@ final class HttpApi implements AutoCloseable {
 
     /// Starts to accept connections.
     void open(Rumor rumor) {
-        NodeApi node = rumor.host().api();
+        NodeApi node = AssembledNode.of(rumor).api();
         connect(server, node, RequiredRelease.HEADER);
         Routes.Options options = new Routes.Options(
                 config.get(HttpSettings.READ_ONLY),
@@ -112,7 +113,7 @@ final class HttpApi implements AutoCloseable {
         routes.addAll(Routes.ofRollouts(node, options, metrics, plans));
         // Peers refuse a long detail. The member's own address replaces the wildcard.
         boolean fits = (Details.HTTP + "=" + address()).length() <= Details.MAX_PAIR_CHARACTERS;
-        rumor.host()
+        AssembledNode.of(rumor)
                 .setDetail(
                         Details.HTTP,
                         fits ? address().toString() : "0.0.0.0:" + address().port());
@@ -139,7 +140,7 @@ final class HttpApi implements AutoCloseable {
         return server;
     }
 
-    static Set<String> hostNames(Config config, Address requestedAddress) {
+    static Set<String> hostNames(NodeConfig config, Address requestedAddress) {
         return Stream.concat(
                         config.get(HttpSettings.HOSTS).stream(),
                         Stream.concat(

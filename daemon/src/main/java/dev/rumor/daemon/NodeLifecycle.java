@@ -1,6 +1,7 @@
 package dev.rumor.daemon;
 
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.node.AssembledNode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -86,7 +87,7 @@ public final class NodeLifecycle {
         List<DaemonNode> running =
                 nodes.stream().filter(each -> !each.ended().isDone()).toList();
         if (HostShutdown.isInProgress()) {
-            running.forEach(each -> each.rumor().host().setHostStopping());
+            running.forEach(each -> AssembledNode.of(each.rumor()).setHostStopping());
         }
         close();
         boolean hasFailed = running.stream().anyMatch(each -> each.ended().isCompletedExceptionally());

@@ -1,7 +1,7 @@
 package dev.rumor.daemon;
 
 import dev.rumor.api.FileProblem;
-import dev.rumor.node.Config;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.NodeFiles;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.program.ProgramSettings;
@@ -49,7 +49,7 @@ final class SettingFiles {
     /// The texts of the changed settings that were last valid. Their validation can wait for a name server.
     private List<String> validTexts = List.of();
 
-    private @Nullable Config validConfig;
+    private @Nullable NodeConfig validConfig;
 
     /// @throws IllegalArgumentException with a sentence for the user if a source is invalid
     SettingFiles(SettingArguments arguments, Map<String, String> environment) {

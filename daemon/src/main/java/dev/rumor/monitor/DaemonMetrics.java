@@ -7,6 +7,7 @@ import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.http.HttpDropReason;
 import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.Metrics;
+import dev.rumor.metrics.FrontEndMeters;
 import dev.rumor.metrics.NodeMetrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
@@ -23,18 +24,19 @@ import java.util.stream.Collectors;
 public final class DaemonMetrics implements Metrics, AutoCloseable {
 
     private final NodeMetrics metrics = new NodeMetrics();
+    private final FrontEndMeters meters = new FrontEndMeters(metrics);
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final ProcessMetrics processMetrics = new ProcessMetrics(registry);
 
     /// @param httpDrops a counter for each [HttpDropReason]
     public DaemonMetrics(HttpServer server, AtomicLongArray httpDrops) {
         metrics.bindTo(registry);
-        metrics.addQueue(
+        meters.addQueue(
                 "http", Unit.ENTRIES, server::connections, server.limits().connections());
-        metrics.addQueue(
+        meters.addQueue(
                 "http_streams", Unit.ENTRIES, server::streams, server.limits().streams());
         for (HttpDropReason reason : HttpDropReason.values()) {
-            metrics.addDropCounter(
+            meters.addDropCounter(
                     "http_" + reason.name().toLowerCase(Locale.ROOT), () -> httpDrops.get(reason.ordinal()));
         }
     }
@@ -52,14 +54,14 @@ public final class DaemonMetrics implements Metrics, AutoCloseable {
         FunctionCounter.builder("rumor.dns.truncated", dns, DnsCounters::truncated)
                 .description("DNS responses over UDP that had no room for all records.")
                 .register(registry);
-        metrics.addQueue("dns", Unit.ENTRIES, dns::connections, DnsServer.MAX_CONNECTIONS);
-        metrics.addDropCounter("dns_malformed", dns::ignored);
-        metrics.addDropCounter("dns_overload", dns::overloads);
+        meters.addQueue("dns", Unit.ENTRIES, dns::connections, DnsServer.MAX_CONNECTIONS);
+        meters.addDropCounter("dns_malformed", dns::ignored);
+        meters.addDropCounter("dns_overload", dns::overloads);
     }
 
     @Override
     public Duration loopSilence() {
-        return metrics.loopSilence();
+        return meters.loopSilence();
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.consul.ConsulSettings;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.maelstrom.Workload;
-import dev.rumor.node.Config;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
@@ -131,8 +131,8 @@ public final class ProgramSettings {
     /// The configuration of a daemon.
     ///
     /// @throws IllegalArgumentException with a sentence for the user if a value is invalid
-    public static Config config(ConfigSources sources) {
-        Config config = Config.of(sources);
+    public static NodeConfig config(ConfigSources sources) {
+        NodeConfig config = NodeConfig.of(sources);
         if (!config.isSecured() && config.find(ConsulSettings.LOOPBACK_RIGHTS).isPresent()) {
             throw new IllegalArgumentException("--consul-loopback-rights needs --secret-file or --tls-cert:"
                     + " without security, every client has all rights");
@@ -148,7 +148,7 @@ public final class ProgramSettings {
     }
 
     /// @param settings by name, for example `http`
-    public static Config config(Map<String, String> settings) {
+    public static NodeConfig config(Map<String, String> settings) {
         return config(new ConfigSources(DAEMON).addValues(settings));
     }
 

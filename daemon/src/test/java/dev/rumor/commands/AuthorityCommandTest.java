@@ -8,6 +8,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.program.ProgramSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -128,7 +129,7 @@ class AuthorityCommandTest {
 
     private void replaceSecret(DaemonNode node, String text) throws IOException {
         Files.writeString(secret, text);
-        node.rumor().host().security().orElseThrow().refresh(LoggerFactory.getLogger("rumor.n1"));
+        AssembledNode.of(node.rumor()).security().orElseThrow().refresh(LoggerFactory.getLogger("rumor.n1"));
     }
 
     private DaemonNode start(String name, String hosts) throws IOException {

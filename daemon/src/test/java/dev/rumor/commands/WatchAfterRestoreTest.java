@@ -9,6 +9,7 @@ import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
@@ -48,7 +49,7 @@ class WatchAfterRestoreTest {
                 restored.close();
                 assertThatThrownBy(() -> events(watch))
                         .hasMessage("the cursor belongs to the cluster 'second', not to 'staging'");
-                assertThat(unrelated.host().failingWatchers()).isOne();
+                assertThat(AssembledNode.of(unrelated).failingWatchers()).isOne();
             }
         }
     }

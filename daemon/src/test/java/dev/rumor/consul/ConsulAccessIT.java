@@ -11,6 +11,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.consul.ConsulPort.Answer;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -77,7 +78,7 @@ class ConsulAccessIT {
             }
 
             Files.writeString(directory.resolve("access"), "\napp get db/ discover db", StandardOpenOption.APPEND);
-            port.node().rumor().host().security().orElseThrow().refresh(LoggerFactory.getLogger("rumor.n1"));
+            AssembledNode.of(port.node().rumor()).security().orElseThrow().refresh(LoggerFactory.getLogger("rumor.n1"));
 
             indexes.forEach((query, index) -> {
                 Answer next = port.ok(query + "&index=" + index, HEADER, token.bearer());

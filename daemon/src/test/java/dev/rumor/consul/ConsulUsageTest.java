@@ -7,6 +7,7 @@ import dev.rumor.api.Session;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyUsage.Client;
 import dev.rumor.client.security.Rights;
+import dev.rumor.node.AssembledNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,9 @@ class ConsulUsageTest {
     private record Admin(Rights rights, boolean isOnThisHost, String address) implements Principal {}
 
     private static List<Client> clients(ConsulPort port, String prefix) {
-        Session session = port.node().rumor().host().api().open(new Admin(Rights.ALL, true, ""), Duration.ofMinutes(1));
+        Session session = AssembledNode.of(port.node().rumor())
+                .api()
+                .open(new Admin(Rights.ALL, true, ""), Duration.ofMinutes(1));
         return session.usage(prefix, true).join().hosts().getFirst().clients();
     }
 

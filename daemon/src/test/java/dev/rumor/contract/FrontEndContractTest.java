@@ -17,6 +17,7 @@ import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
@@ -210,7 +211,7 @@ class FrontEndContractTest {
         write(change("k", "1"));
         CompletableFuture<Void> blocked = new CompletableFuture<>();
         CompletableFuture<Void> released = new CompletableFuture<>();
-        node.rumor().host().loop().execute(() -> {
+        AssembledNode.of(node.rumor()).loop().execute(() -> {
             blocked.complete(null);
             released.join();
         });

@@ -23,6 +23,7 @@ import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.program.ProgramSettings;
@@ -180,7 +181,7 @@ class ServiceContractTest {
 
     /// Without the names that the node adds.
     private static List<CheckDefinition> storedChecks(String id) {
-        return rumor.host().api().openEmbedded().services().local().join().services().stream()
+        return AssembledNode.of(rumor).api().openEmbedded().services().local().join().services().stream()
                 .filter(service -> service.id().equals(id))
                 .flatMap(service -> service.checks().stream())
                 .map(check -> check.withId("").withName("").withServiceId(""))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.docs.DocumentationPage;
-import dev.rumor.node.Config;
+import dev.rumor.node.NodeConfig;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.program.ProgramSettings;
 import io.fabric8.kubernetes.api.model.Container;
@@ -122,7 +122,7 @@ class KubernetesTest {
     }
 
     /// The configuration that results from the arguments of the container.
-    private Config config() {
+    private NodeConfig config() {
         assertThat(daemon.getArgs()).startsWith("daemon");
         Map<String, String> settings = KubernetesManifests.settings(daemon, "rumor-0");
         settings.putAll(Map.of("name", "rumor-0", "data-dir", "/data"));

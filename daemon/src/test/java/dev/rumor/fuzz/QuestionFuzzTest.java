@@ -19,6 +19,7 @@ import dev.rumor.client.json.DoctorJson;
 import dev.rumor.client.json.UsageJson;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.host.TypedQuestion;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.proto.client.v2.ConsumersReply;
@@ -117,13 +118,13 @@ class QuestionFuzzTest {
         Field parts = ConsumerRegistry.class.getDeclaredField("parts");
         parts.setAccessible(true);
         queries = ((ConsumerRegistry.Parts)
-                        parts.get(node.host().api().consumers().registry()))
+                        parts.get(AssembledNode.of(node).api().consumers().registry()))
                 .queries();
     }
 
     /// The node would stop if it threw an exception for the question of another member.
     private static void ask(Topic topic, byte[] content) throws ExecutionException, InterruptedException {
-        node.host()
+        AssembledNode.of(node)
                 .loop()
                 .submit(() -> TypedQuestion.ask(queries, topic, Set.of("a"), content, Optional::of, _ -> {}))
                 .get();

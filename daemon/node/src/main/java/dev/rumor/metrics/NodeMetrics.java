@@ -6,7 +6,6 @@ import dev.rumor.host.ConsumerCounts;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.FailedWaits;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.host.RolloutCounts;
 import dev.rumor.host.RunningNode;
 import dev.rumor.protocol.Effect;
@@ -46,7 +45,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final LongSupplier clock;
     private final CompositeMeterRegistry registry = newRegistry();
     private final MeterFactory meters = new MeterFactory(registry);
-    private final DropMetrics drops = new DropMetrics(meters);
+    final DropMetrics drops = new DropMetrics(meters);
     private final RecordMetrics records;
     private final DiskMetrics disk = new DiskMetrics(meters);
     private final GossipMetrics gossip = new GossipMetrics(meters);
@@ -55,7 +54,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final RolloutMetrics rollouts = new RolloutMetrics(meters);
     private final DoctorMetrics doctor = new DoctorMetrics(meters);
     private final ConsumerMetrics consumers = new ConsumerMetrics(meters);
-    private final StatusMetrics status;
+    final StatusMetrics status;
 
     /// Pending requests to leave the cluster or to evict a member. Their refusals do not count as refused
     /// broadcasts.
@@ -107,23 +106,9 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
         registry.add(target);
     }
 
-    /// Adds a counter to the metric `rumor_drops_total`.
-    ///
-    /// @param reason value of the label `reason`
-    public void addDropCounter(String reason, LongSupplier count) {
-        drops.addCounter(reason, count);
-    }
-
-    /// Adds a queue to the metrics `rumor_queue_…`.
-    ///
-    /// @param name value of the label `queue`
-    public void addQueue(String name, Unit unit, LongSupplier size, long limit) {
-        status.addQueue(name, unit, size::getAsLong, () -> limit);
-    }
-
     /// The time since the event loop of the node last responded. Up to five seconds are normal, because the
     /// event loop is queried every five seconds.
-    public Duration loopSilence() {
+    Duration loopSilence() {
         StatusPoller current = poller;
         return current == null ? Duration.ZERO : current.silence();
     }

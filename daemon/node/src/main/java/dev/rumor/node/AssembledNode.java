@@ -2,12 +2,14 @@ package dev.rumor.node;
 
 import dev.rumor.api.FileProblem;
 import dev.rumor.host.DropReason;
+import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.requests.NodeRequests;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.tcp.TcpHost;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +23,15 @@ import org.jspecify.annotations.NullMarked;
 /// This class is internal, and can change in any release. Requests reach the node only through [#api].
 @NullMarked
 public record AssembledNode(TcpHost tcp, NodeRequests api) {
+
+    /// Starts a node whose configuration can also have the settings of front ends.
+    public static Rumor start(NodeConfig config, NodeObserver observer) throws IOException {
+        return new Rumor(StartedNode.start(config, observer, settings -> settings));
+    }
+
+    public static AssembledNode of(Rumor node) {
+        return node.host();
+    }
 
     /// Empty if the node does not use security.
     public Optional<NodeSecurity> security() {

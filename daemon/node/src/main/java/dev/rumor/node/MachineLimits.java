@@ -14,7 +14,7 @@ final class MachineLimits {
 
     private MachineLimits() {}
 
-    static Limits keys(Config config, long heapBytes) {
+    static Limits keys(NodeConfig config, long heapBytes) {
         boolean isEphemeral = config.dataDir().isEmpty();
         long available = KeyMemory.maxMemory(heapBytes, isEphemeral);
         long derived = KeyMemory.capacity(heapBytes, isEphemeral);
@@ -32,7 +32,7 @@ final class MachineLimits {
                 Math.max(0, derived - capacity));
     }
 
-    static HistoryOptions history(Config config, long heapBytes) {
+    static HistoryOptions history(NodeConfig config, long heapBytes) {
         long derived = Math.min(64 << 20, config.dataDir().isEmpty() ? heapBytes / 64 : Long.MAX_VALUE);
         return new HistoryOptions(
                 config.dataDir(),
@@ -42,7 +42,7 @@ final class MachineLimits {
                 LoggerFactory.getLogger("rumor." + config.name()));
     }
 
-    static LongSupplier diskCapacity(Config config) {
+    static LongSupplier diskCapacity(NodeConfig config) {
         return config.dataDir().isEmpty() || config.isSet(NodeSettings.KEY_CAPACITY)
                 ? () -> Limits.UNLIMITED
                 : new DiskCapacity(config.dataDir().get(), config.get(NodeSettings.RETAIN_HARD));
@@ -52,7 +52,7 @@ final class MachineLimits {
     /// quarter of its size, and a log in memory up to twice its size.
     ///
     /// A directory with a larger log keeps the normal default, so that an upgrade deletes no records.
-    static Config withLogForHeap(Config config, long heapBytes) {
+    static NodeConfig withLogForHeap(NodeConfig config, long heapBytes) {
         long bytes = heapBytes / (config.dataDir().isEmpty() ? 8 : 2);
         Optional<Long> stored = config.dataDir().map(path -> DiskCapacity.fileBytes(path, ".seg"));
         if (config.isSet(NodeSettings.RETAIN_BYTES)

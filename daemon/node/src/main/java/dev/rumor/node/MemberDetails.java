@@ -13,7 +13,7 @@ final class MemberDetails {
 
     private MemberDetails() {}
 
-    static Map<String, String> of(Config config) {
+    static Map<String, String> of(NodeConfig config) {
         Map<String, String> details = new TreeMap<>();
         if (config.get(NodeSettings.TRANSIENT)) {
             details.put(Details.TRANSIENT, "true");

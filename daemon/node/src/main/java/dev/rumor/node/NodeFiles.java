@@ -18,9 +18,9 @@ import org.jspecify.annotations.NullMarked;
 public final class NodeFiles {
     private NodeFiles() {}
 
-    public static List<FileProblem> check(Config config) {
+    public static List<FileProblem> check(NodeConfig config) {
         List<FileProblem> problems = new ArrayList<>();
-        Config named = config;
+        NodeConfig named = config;
         if (config.dataDir().isPresent()) {
             Path directory = config.dataDir().get().toAbsolutePath();
             try {
@@ -47,7 +47,7 @@ public final class NodeFiles {
     }
 
     /// Like [#check], for a node that has started with this configuration.
-    static List<FileProblem> checkRunning(Config config) {
+    static List<FileProblem> checkRunning(NodeConfig config) {
         List<FileProblem> problems = new ArrayList<>(check(config));
         if (config.isSecured()) {
             config.dataDir().map(SecurityFiles::checkIdentity).ifPresent(problems::addAll);
@@ -56,7 +56,7 @@ public final class NodeFiles {
     }
 
     /// @param owner the name in the data directory
-    static String nodeName(Path directory, String owner, Config config) throws IOException {
+    static String nodeName(Path directory, String owner, NodeConfig config) throws IOException {
         if (config.find(NodeSettings.NAME).isPresent() && !config.name().equals(owner)) {
             throw new IOException("the data directory " + directory + " belongs to node '" + owner + "', not to '"
                     + config.name() + "': omit the name, or use another directory");

@@ -16,7 +16,7 @@ final class NodeLibraries {
     private NodeLibraries() {}
 
     /// @throws IllegalStateException if a node with this configuration cannot start with a library
-    static void check(Config config) {
+    static void check(NodeConfig config) {
         Library.checkProtobuf();
         List<Library> transport = nettyTransport();
         checkNetty(transport);
@@ -39,7 +39,7 @@ final class NodeLibraries {
         }
     }
 
-    private static void warnIfFails(Config config, String consequence, Runnable check) {
+    private static void warnIfFails(NodeConfig config, String consequence, Runnable check) {
         Library.findProblem(check)
                 .ifPresent(problem ->
                         LoggerFactory.getLogger("rumor." + config.name()).warn("{}: {}", consequence, problem));

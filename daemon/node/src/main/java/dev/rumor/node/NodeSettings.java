@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// The settings of a node. To add a setting, declare it here and read it from [Config].
+/// The settings of a node. To add a setting, declare it here and read it from [NodeConfig].
 public final class NodeSettings {
 
     static final int DEFAULT_PORT = Address.DEFAULT_PORT;

@@ -92,7 +92,7 @@ public final class Rumor implements AutoCloseable {
     private final StartedNode node;
     private final EmbeddedSession session;
 
-    private Rumor(StartedNode node) {
+    Rumor(StartedNode node) {
         this.node = node;
         this.session = node.session();
     }
@@ -102,7 +102,7 @@ public final class Rumor implements AutoCloseable {
     /// @throws IOException if the node cannot use its address or its data directory; the message is for users
     /// @throws IllegalStateException if the application has a library in a version that the node cannot use
     public static Rumor start(Config config) throws IOException {
-        return new Rumor(StartedNode.start(requireNonNull(config, "config")));
+        return new Rumor(StartedNode.start(requireNonNull(config, "config").values));
     }
 
     /// Starts a node with an observer, for example [dev.rumor.metrics.NodeMetrics].
@@ -115,8 +115,8 @@ public final class Rumor implements AutoCloseable {
 
     /// For tests that need settings of the core that [Config] does not have.
     static Rumor start(Config config, NodeObserver observer, UnaryOperator<Settings> adjust) throws IOException {
-        return new Rumor(
-                StartedNode.start(requireNonNull(config, "config"), requireNonNull(observer, "observer"), adjust));
+        return new Rumor(StartedNode.start(
+                requireNonNull(config, "config").values, requireNonNull(observer, "observer"), adjust));
     }
 
     public String name() {
@@ -134,8 +134,7 @@ public final class Rumor implements AutoCloseable {
         return node.address();
     }
 
-    /// The internals of the node, for the program `rumor`. They can change in any release.
-    public AssembledNode host() {
+    AssembledNode host() {
         return node.host();
     }
 

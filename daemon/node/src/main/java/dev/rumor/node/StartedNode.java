@@ -51,13 +51,13 @@ final class StartedNode {
     /// A run has at least one record.
     private static final int MIN_RUN_COST = Run.RUN_OVERHEAD_BYTES + Run.RECORD_OVERHEAD_BYTES;
 
-    private final Config config;
+    private final NodeConfig config;
     private final AssembledNode host;
     private final EmbeddedSession session;
     private final CompletableFuture<Void> ended;
     private final Logger log;
 
-    private StartedNode(Config config, AssembledNode host, NodeObserver observer) {
+    private StartedNode(NodeConfig config, AssembledNode host, NodeObserver observer) {
         this.config = config;
         this.host = host;
         this.session = host.api().openEmbedded();
@@ -68,7 +68,7 @@ final class StartedNode {
         health.start(host.loop(), () -> host.tcp().onLoop(doctor::observe));
         this.ended = host.tcp().ended().whenComplete((done, failure) -> health.close());
         if (!config.isSecured()) {
-            Config.warnIfReachable(address(), log);
+            NodeConfig.warnIfReachable(address(), log);
         }
         if (host.tcp().address().getAddress().isAnyLocalAddress()) {
             log.info("advertising {}", String.join(" and ", host.tcp().advertised()));
@@ -94,14 +94,15 @@ final class StartedNode {
                 ended));
     }
 
-    static StartedNode start(Config config) throws IOException {
+    static StartedNode start(NodeConfig config) throws IOException {
         return start(config, NodeObserver.NONE, settings -> settings);
     }
 
-    /// @param adjust changes settings of the core that [Config] does not have
-    static StartedNode start(Config wanted, NodeObserver observer, UnaryOperator<Settings> adjust) throws IOException {
+    /// @param adjust changes settings of the core that [NodeConfig] does not have
+    static StartedNode start(NodeConfig wanted, NodeObserver observer, UnaryOperator<Settings> adjust)
+            throws IOException {
         NodeLibraries.check(wanted);
-        Config config =
+        NodeConfig config =
                 MachineLimits.withLogForHeap(wanted, Runtime.getRuntime().maxMemory());
         if (config.dataDir().isEmpty()) {
             return new StartedNode(
@@ -113,7 +114,7 @@ final class StartedNode {
         DataDirectory directory = DataDirectory.open(config.dataDir().get(), config.name());
         StoreOptions options = StoreOptions.of(directory, directory, config.get(NodeSettings.RETAIN_BYTES));
         try {
-            Config named =
+            NodeConfig named =
                     config.with(NodeSettings.NAME, NodeFiles.nodeName(directory.path(), directory.name(), config));
             if (!config.isSecured()) {
                 // Otherwise, commands on this host would first try to connect with TLS.
@@ -133,7 +134,7 @@ final class StartedNode {
     }
 
     private static AssembledNode startHost(
-            Config config,
+            NodeConfig config,
             BiFunction<Consumer<Event>, Executor, Store> store,
             NodeObserver observer,
             UnaryOperator<Settings> adjust)
@@ -199,7 +200,7 @@ final class StartedNode {
     }
 
     /// The configuration, with the name from the data directory.
-    Config config() {
+    NodeConfig config() {
         return config;
     }
 

@@ -31,7 +31,7 @@ public final class StoppedNode implements AutoCloseable {
 
     /// The directory of a daemon with these settings and without `data-dir`.
     public static Path defaultPath(ConfigSources sources) {
-        return Config.defaultDataDir(sources);
+        return NodeConfig.defaultDataDir(sources);
     }
 
     /// Never creates a directory.

@@ -11,6 +11,7 @@ import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.shared.BackupContent;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
@@ -57,7 +58,7 @@ abstract class BackupNodes {
     }
 
     static Session session(Rumor node, String rules) {
-        return node.host().api().open(new Client(rights(rules), true, "test"), Duration.ofMinutes(1));
+        return AssembledNode.of(node).api().open(new Client(rights(rules), true, "test"), Duration.ofMinutes(1));
     }
 
     Path backup(Rumor node) throws IOException {

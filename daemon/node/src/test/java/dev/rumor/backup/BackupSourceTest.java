@@ -17,6 +17,7 @@ import dev.rumor.client.Revert;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Run;
@@ -191,7 +192,7 @@ class BackupSourceTest extends BackupNodes {
             }
         };
         try (BackupStream stream =
-                node.host().api().open(client, Duration.ofMinutes(1)).backup()) {
+                AssembledNode.of(node).api().open(client, Duration.ofMinutes(1)).backup()) {
             stream.next().join();
             current.set(rights("get * set *"));
             assertThatThrownBy(stream.next()::join).hasMessageContaining("admin");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Finding;
 import dev.rumor.host.NodeState;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.Status.LogStatus;
@@ -24,13 +25,13 @@ class OwnFindingsTest {
         try (TestNodes nodes = new TestNodes()) {
             Rumor node = nodes.start("n1").ready().join();
             node.set("key", new byte[1]).join();
-            NodeState state = node.host().state().join();
+            NodeState state = AssembledNode.of(node).state().join();
             LogStatus log = state.status().logs().getFirst();
             List<Overdue> overdue =
                     List.of(new Overdue(log.origin(), log.stored().number()), new Overdue(new Origin("n2", 1), 1));
-            OwnFindings own = new OwnFindings("n1", node.host().api().keys(), Optional.empty());
+            OwnFindings own = new OwnFindings("n1", AssembledNode.of(node).api().keys(), Optional.empty());
 
-            assertThat(node.host()
+            assertThat(AssembledNode.of(node)
                             .loop()
                             .submit(() -> own.find(state, overdue, List.of()))
                             .get())

@@ -13,6 +13,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.keys.replica.OwnedEntries;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;
@@ -116,13 +117,13 @@ class NodeMetricsIT {
     void onlyPresentMembersWithHttpForOtherHostsAreScrapable(@TempDir Path directory) throws IOException {
         metrics.bindTo(registry);
         Rumor node = nodes.start("n1", Map.of(), metrics);
-        nodes.start("n2", node).ready().join().host().setDetail(Details.HTTP, "127.0.0.1:7500");
-        nodes.start("n3", node).ready().join().host().setDetail(Details.HTTP, "[::1]:7500");
+        AssembledNode.of(nodes.start("n2", node).ready().join()).setDetail(Details.HTTP, "127.0.0.1:7500");
+        AssembledNode.of(nodes.start("n3", node).ready().join()).setDetail(Details.HTTP, "[::1]:7500");
         // An ephemeral node would leave the cluster when it is closed.
         Rumor durable = nodes.start(
                 "n4", Map.of("seeds", TestNodes.address(node), "ephemeral", "false", "data-dir", directory.toString()));
-        durable.ready().join().host().setDetail(Details.HTTP, "0.0.0.0:7500");
-        await().until(() -> node.host().state().join().status().members().stream()
+        AssembledNode.of(durable.ready().join()).setDetail(Details.HTTP, "0.0.0.0:7500");
+        await().until(() -> AssembledNode.of(node).state().join().status().members().stream()
                         .filter(each -> each.member().details().has(Details.HTTP))
                         .count()
                 == 3);
@@ -145,7 +146,7 @@ class NodeMetricsIT {
         await().until(() -> TestNodes.seesCompleteCluster(node, 2));
         node.broadcast("", new byte[1], Wait.all(TestTimeout.LIMIT)).join();
         durable.close();
-        OwnedEntries entries = node.host().api().keys().owned();
+        OwnedEntries entries = AssembledNode.of(node).api().keys().owned();
         entries.write("n1", Map.of("test", Optional.of(new byte[1])), false, Lifetime.WHILE_UP, Wait.all(BRIEFLY))
                 .join();
         assertThat(failedWaits()).as("the node's own wait does not count").containsExactly(0, 0, 0);
@@ -247,7 +248,7 @@ class NodeMetricsIT {
     }
 
     private static List<String> zonesAt(Rumor node) {
-        return node.host().state().join().status().members().stream()
+        return AssembledNode.of(node).state().join().status().members().stream()
                 .map(Status.MemberStatus::member)
                 .sorted(Comparator.comparing(Member::name))
                 .map(Member::zone)

@@ -222,7 +222,7 @@ class NodeMetricsTest {
         observe(new Event.AlarmExpired(), new Effect.Reject(1, "full"));
         observe(new Event.SendBufferFull(LINK));
         receive(new Message.Ping(1), send(new Message.Refusal(Reason.WRONG_CLUSTER, "no", "n1")));
-        metrics.addDropCounter("http", () -> 5);
+        new FrontEndMeters(metrics).addDropCounter("http", () -> 5);
         assertThat(drops("broadcast_refused")).isEqualTo(1);
         assertThat(drops("slow_peer")).isEqualTo(1);
         assertThat(drops("refused_wrong_cluster")).isEqualTo(1);

@@ -28,7 +28,7 @@ class ConfigTest {
     /// The defaults of the program and those of the simulator, which uses [Settings#of], must be the same.
     @Test
     void theDefaultsAreThoseOfTheProtocol() {
-        Config config = Config.of(Map.of("name", "n1"));
+        NodeConfig config = NodeConfig.of(Map.of("name", "n1"));
         assertThat(config.settings(bound("127.0.0.1")))
                 .isEqualTo(Settings.of("n1", "default", List.of("127.0.0.1:4711"), false, Version.TEXT));
         assertThat(config.get(NodeSettings.LISTEN)).isEqualTo(new Address("127.0.0.1", 7400));
@@ -36,7 +36,7 @@ class ConfigTest {
 
     @Test
     void theDefaultNameIsTheHostName() {
-        Config config = Config.of(Map.of());
+        NodeConfig config = NodeConfig.of(Map.of());
         assertThat(config.name()).matches("[A-Za-z0-9._-]{1,64}");
         assertThat(config.find(NodeSettings.NAME)).isEmpty();
         assertThat(config.with(NodeSettings.NAME, "n1").name()).isEqualTo("n1");
@@ -61,7 +61,7 @@ class ConfigTest {
         http            | h:7500    | unknown setting http
         """)
     void anInvalidSettingIsRefusedWithTheValidValues(String name, String value, String message) {
-        assertThatThrownBy(() -> Config.of(Map.of(name, value)))
+        assertThatThrownBy(() -> NodeConfig.of(Map.of(name, value)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(message);
     }
@@ -70,22 +70,22 @@ class ConfigTest {
     @ParameterizedTest
     @CsvSource({"name,.", "name,..", "cluster,.", "cluster,.."})
     void aNameCannotBeARelativeDirectory(String setting, String name) {
-        assertThatThrownBy(() -> Config.of(Map.of(setting, name)))
+        assertThatThrownBy(() -> NodeConfig.of(Map.of(setting, name)))
                 .hasMessageStartingWith(setting + ": ")
                 .hasMessageContaining("'" + name + "'");
     }
 
     @Test
     void theHardLimitIsTwiceThePreferredSizeByDefaultAndNeverSmallerThanIt() {
-        Config config = Config.of(Map.of("retain-bytes", "8MiB"));
+        NodeConfig config = NodeConfig.of(Map.of("retain-bytes", "8MiB"));
         assertThat(config.get(NodeSettings.RETAIN_HARD)).isEqualTo(16 << 20);
-        assertThatThrownBy(() -> Config.of(Map.of("retain-bytes", "8MiB", "retain-hard", "7MiB")))
+        assertThatThrownBy(() -> NodeConfig.of(Map.of("retain-bytes", "8MiB", "retain-hard", "7MiB")))
                 .hasMessage("retain-hard: must be retain-bytes (8388608B) to 2TiB, not '7MiB'");
     }
 
     @Test
     void theProtocolReceivesTheSettings() {
-        Settings settings = Config.of(Map.of("when-full", "trim", "retain-for", "1h", "seeds", "n2"))
+        Settings settings = NodeConfig.of(Map.of("when-full", "trim", "retain-for", "1h", "seeds", "n2"))
                 .settings(bound("127.0.0.1"));
         assertThat(settings.retention().whenFull()).isEqualTo(Settings.WhenFull.TRIM);
         assertThat(settings.retention().age()).hasHours(1);
@@ -107,55 +107,55 @@ class ConfigTest {
                 .map(each -> each.split("="))
                 .collect(Collectors.toMap(each -> each[0], each -> each[1]));
         Map<Setting<?>, String> options = Map.of(NodeSettings.NAME, "n1", NodeSettings.CLUSTER, "c");
-        Config config = Config.of(sources().addOptions(options).addEnvironment(variables));
+        NodeConfig config = NodeConfig.of(sources().addOptions(options).addEnvironment(variables));
         assertThat(config.dataDir()).hasValue(directory);
     }
 
     @Test
     void aUserWithoutAHomeDirectoryMustSetTheDataDirectory() {
         Map<String, String> homeless = Map.of("HOME", "");
-        assertThatThrownBy(() -> Config.of(sources().addEnvironment(homeless)))
+        assertThatThrownBy(() -> NodeConfig.of(sources().addEnvironment(homeless)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("data-dir")
                 .hasMessageContaining("ephemeral");
         ConfigSources ephemeral = sources().addOptions(Map.of(NodeSettings.EPHEMERAL, "true"));
-        assertThat(Config.of(ephemeral.addEnvironment(homeless)).dataDir()).isEmpty();
+        assertThat(NodeConfig.of(ephemeral.addEnvironment(homeless)).dataDir()).isEmpty();
     }
 
     @Test
     void oneSourceCannotContainBothADataDirectoryAndEphemeral() {
-        assertThat(Config.of(Map.of("ephemeral", "true")).dataDir()).isEmpty();
-        assertThatThrownBy(() -> Config.of(Map.of("ephemeral", "true", "data-dir", "/d")))
+        assertThat(NodeConfig.of(Map.of("ephemeral", "true")).dataDir()).isEmpty();
+        assertThatThrownBy(() -> NodeConfig.of(Map.of("ephemeral", "true", "data-dir", "/d")))
                 .hasMessage("data-dir (/d) and ephemeral cannot be combined");
     }
 
     @Test
     void theSourceWithTheHigherPriorityDecidesBetweenDataDirAndEphemeral() {
         ConfigSources ephemeral = sources().addOptions(Map.of(NodeSettings.EPHEMERAL, "true"));
-        assertThat(Config.of(ephemeral.addEnvironment(Map.of("RUMOR_DATA_DIR", "/data")))
+        assertThat(NodeConfig.of(ephemeral.addEnvironment(Map.of("RUMOR_DATA_DIR", "/data")))
                         .dataDir())
                 .isEmpty();
         ConfigSources durable = sources().addOptions(Map.of(NodeSettings.DATA_DIR, "/d"));
-        assertThat(Config.of(durable.addEnvironment(Map.of("RUMOR_EPHEMERAL", "true")))
+        assertThat(NodeConfig.of(durable.addEnvironment(Map.of("RUMOR_EPHEMERAL", "true")))
                         .dataDir())
                 .hasValue(Path.of("/d"));
     }
 
     @Test
     void anAddressThatOtherHostsCanReachRequiresInsecure() {
-        assertThatThrownBy(() -> Config.of(Map.of("listen", "0.0.0.0:7400")))
+        assertThatThrownBy(() -> NodeConfig.of(Map.of("listen", "0.0.0.0:7400")))
                 .hasMessageContaining("other hosts can reach 0.0.0.0:7400")
                 .hasMessageContaining("use --insecure");
-        assertThat(Config.of(Map.of("listen", "0.0.0.0:7400", "insecure", "true"))
+        assertThat(NodeConfig.of(Map.of("listen", "0.0.0.0:7400", "insecure", "true"))
                         .get(NodeSettings.LISTEN))
                 .hasToString("0.0.0.0:7400");
-        assertThat(Config.of(Map.of("listen", "[::1]:7400")).get(NodeSettings.LISTEN))
+        assertThat(NodeConfig.of(Map.of("listen", "[::1]:7400")).get(NodeSettings.LISTEN))
                 .hasToString("[::1]:7400");
     }
 
     @Test
     void anAddressWithoutAPortHasTheDefaultPort() {
-        Config config = Config.of(Map.of("listen", "localhost", "seeds", "n1, ::1, n2:7401"));
+        NodeConfig config = NodeConfig.of(Map.of("listen", "localhost", "seeds", "n1, ::1, n2:7401"));
         assertThat(config.get(NodeSettings.LISTEN)).hasToString("localhost:7400");
         assertThat(config.get(NodeSettings.SEEDS)).hasToString("[n1:7400, [::1]:7400, n2:7401]");
     }
@@ -170,7 +170,7 @@ class ConfigTest {
         "[fe80::1%eth0],[fe80::1%eth0]:4711"
     })
     void anAdvertisedAddressWithoutAPortHasThePortOnWhichTheNodeListens(String advertise, String address) {
-        Config config = Config.of(Map.of("listen", "127.0.0.1:0", "advertise", advertise));
+        NodeConfig config = NodeConfig.of(Map.of("listen", "127.0.0.1:0", "advertise", advertise));
         assertThat(config.settings(bound("127.0.0.1")).addresses()).containsExactly(address);
     }
 
@@ -184,20 +184,20 @@ class ConfigTest {
         "127.0.0.0/8:70000,port 70000 is out of range"
     })
     void anAdvertisedNetworkMustContainAnAddressOfThisHost(String network, String problem) {
-        assertThatThrownBy(() -> Config.of(Map.of("advertise", network)))
+        assertThatThrownBy(() -> NodeConfig.of(Map.of("advertise", network)))
                 .hasMessageStartingWith("advertise: ")
                 .hasMessageContaining(problem);
     }
 
     @Test
     void aNodeAdvertisesTheAddressOnWhichItListens() {
-        Config config = Config.of(Map.of("listen", "127.0.0.1:0"));
+        NodeConfig config = NodeConfig.of(Map.of("listen", "127.0.0.1:0"));
         assertThat(config.settings(bound("127.0.0.1")).addresses()).containsExactly("127.0.0.1:4711");
     }
 
     @Test
     void aNodeThatListensOnAllAddressesAdvertisesOneOfThemAndTheHostName() throws UnknownHostException {
-        Config config = Config.of(Map.of("listen", "0.0.0.0:0", "insecure", "true"));
+        NodeConfig config = NodeConfig.of(Map.of("listen", "0.0.0.0:0", "insecure", "true"));
         assertThat(config.settings(bound("0.0.0.0")).addresses())
                 .hasSize(2)
                 .contains(InetAddress.getLocalHost().getHostName() + ":4711")

@@ -67,7 +67,7 @@ class KeyCapacityTest {
     @ParameterizedTest
     @CsvSource({"128, 28", "256, 73", "512, 163", "1024, 342"})
     void theCapacityFollowsTheHeap(long heapMib, long capacityMib) {
-        Limits limits = MachineLimits.keys(Config.of(durable()), heapMib * MIB);
+        Limits limits = MachineLimits.keys(NodeConfig.of(durable()), heapMib * MIB);
         assertThat(limits.capacity()).isEqualTo(capacityMib * MIB);
         assertThat(limits.maxMemory()).isEqualTo(2 * limits.capacity());
     }
@@ -75,7 +75,7 @@ class KeyCapacityTest {
     @ParameterizedTest
     @CsvSource({"1MiB, 163", "250MiB, 250", "1TiB, 290"})
     void aLimitThatTheUserHasSetRaisesTheCapacityAsFarAsTheHeapAllows(String limit, long capacityMib) {
-        Limits limits = MachineLimits.keys(Config.of(durable("max-keys-bytes", limit)), 512 * MIB);
+        Limits limits = MachineLimits.keys(NodeConfig.of(durable("max-keys-bytes", limit)), 512 * MIB);
         assertThat(limits.capacity() / MIB).isEqualTo(capacityMib);
     }
 
@@ -99,7 +99,9 @@ class KeyCapacityTest {
     }
 
     private static long retained(Map<String, String> settings, long heapMib) {
-        return MachineLimits.withLogForHeap(Config.of(settings), heapMib * MIB).get(NodeSettings.RETAIN_BYTES) / MIB;
+        return MachineLimits.withLogForHeap(NodeConfig.of(settings), heapMib * MIB)
+                        .get(NodeSettings.RETAIN_BYTES)
+                / MIB;
     }
 
     // --- nodes

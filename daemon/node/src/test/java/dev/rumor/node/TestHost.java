@@ -23,7 +23,7 @@ public final class TestHost {
     /// @param store creates the store; the parameters are the receiver of the store's events, and the event loop
     public static TcpHost start(Map<String, String> settings, BiFunction<Consumer<Event>, Executor, Store> store)
             throws IOException {
-        Config config = Config.of(settings);
+        NodeConfig config = NodeConfig.of(settings);
         var tcp = new TcpHost.Options(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),

@@ -21,6 +21,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.Rights;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;
@@ -96,7 +97,7 @@ class RestartRequestsTest {
 
     private static Jobs jobsWith(Rumor node, String rules) {
         Client client = new Client(new Rights("test", Rights.parseRules(List.of(rules.split(" ")))), true, "test");
-        return node.host().api().open(client, Duration.ofMinutes(1)).jobs();
+        return AssembledNode.of(node).api().open(client, Duration.ofMinutes(1)).jobs();
     }
 
     private void takeTurn(Rumor node) {

@@ -24,6 +24,7 @@ import dev.rumor.client.KeyUsage.HostState;
 import dev.rumor.client.KeyUsage.Kind;
 import dev.rumor.client.KeyUsage.Received;
 import dev.rumor.client.Wait;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.state.usage.Use;
@@ -86,7 +87,9 @@ class KeyUsersTest {
 
     private static CompletableFuture<Map<String, List<Use>>> ask(Rumor node, String... keys) {
         CompletableFuture<Map<String, List<Use>>> uses = new CompletableFuture<>();
-        node.host().loop().execute(() -> node.host().api().rollouts().askUsers(List.of(keys), uses::complete));
+        AssembledNode.of(node)
+                .loop()
+                .execute(() -> AssembledNode.of(node).api().rollouts().askUsers(List.of(keys), uses::complete));
         return uses;
     }
 
@@ -108,7 +111,11 @@ class KeyUsersTest {
 
     private static Stream<String> received(String... keys) {
         return Stream.of(keys)
-                .filter(key -> canary.host().api().rollouts().receivedNanos(key).isPresent());
+                .filter(key -> AssembledNode.of(canary)
+                        .api()
+                        .rollouts()
+                        .receivedNanos(key)
+                        .isPresent());
     }
 
     @Test
@@ -190,7 +197,8 @@ class KeyUsersTest {
         nextCursor(session(canary, "get s/watch/gone").watch("s/", "", false).join());
 
         assertThat(received(keys)).containsExactly(keys[0], keys[1], keys[2]);
-        assertThat(Stream.of(keys).filter(key -> canary.host().api().rollouts().hasOtherReader(key, List.of("Web"))))
+        assertThat(Stream.of(keys)
+                        .filter(key -> AssembledNode.of(canary).api().rollouts().hasOtherReader(key, List.of("Web"))))
                 .containsExactly(keys[1], keys[2]);
         assertThat(clients(keys[0], "admin")).extracting(Client::received).containsExactly(Received.STAGED);
         web.rollouts().abort(id, "").join();

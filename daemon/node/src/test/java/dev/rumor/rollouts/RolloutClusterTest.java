@@ -29,6 +29,7 @@ import dev.rumor.client.RolloutReport.State;
 import dev.rumor.client.Wait;
 import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.metrics.NodeMetrics;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.ListenerSubscription;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -201,7 +202,7 @@ class RolloutClusterTest {
             // Both ends wait for the first write, so the node stores and applies them together.
             List<CompletableFuture<RolloutReport>> results = CompletableFuture.supplyAsync(
                             () -> List.of(rollouts.resume(id, ""), rollouts.promote(id, ""), rollouts.abort(id, "")),
-                            node.host().loop())
+                            AssembledNode.of(node).loop())
                     .join();
 
             assertFails(results.get(1), ErrorCode.OUTCOME_UNKNOWN, id + " is aborted");

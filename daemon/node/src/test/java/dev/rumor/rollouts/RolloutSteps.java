@@ -13,6 +13,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.security.Rights;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +53,7 @@ final class RolloutSteps {
 
     static Session session(Rumor node, String rules) {
         Client client = new Client(new Rights("test", Rights.parseRules(List.of(rules.split(" ")))), true, "test");
-        return node.host().api().open(client, Duration.ofMinutes(1));
+        return AssembledNode.of(node).api().open(client, Duration.ofMinutes(1));
     }
 
     static void assertFails(CompletableFuture<?> request, ErrorCode code, String message) {

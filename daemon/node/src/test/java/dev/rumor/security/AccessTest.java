@@ -15,6 +15,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +68,8 @@ class AccessTest extends SecuredNodes {
                         .map(each -> ((ReadEvent.Received) each).record().topic()))
                 .containsExactly("orders.eu");
         assertThat(client.list("")).extracting(KeyValue::key).containsExactly("billing/rate");
-        assertThat(node.host().dropCount(DropReason.PERMISSION_DENIED)).isEqualTo(9);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.PERMISSION_DENIED))
+                .isEqualTo(9);
         assertThat(log()).contains("client 'billing' lacks the right 'write' for 'news'");
     }
 
@@ -94,7 +96,8 @@ class AccessTest extends SecuredNodes {
 
         write("access", "web read *");
         reload(node);
-        assertThat(node.host().dropCount(DropReason.CREDENTIALS_REVOKED)).isEqualTo(2);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.CREDENTIALS_REVOKED))
+                .isEqualTo(2);
         assertThatThrownBy(client::status).isInstanceOf(RumorException.class);
         assertThatThrownBy(records::next).hasMessageContaining("the token is not in the access file");
         assertThat(security(node).rightsOfBearer(token.bearer())).isEmpty();
@@ -117,7 +120,7 @@ class AccessTest extends SecuredNodes {
         assertThat(security(node).isSignedByAdmin(statement, Approval.sign(admin, "default", "n3~2")))
                 .isFalse();
 
-        others.forEach(each -> each.host().close().join());
+        others.forEach(each -> AssembledNode.of(each).close().join());
         assertThat(connect(node, local).evict("n2", true)).isFalse();
         assertThat(connect(node, admin).evict("n3", true)).isTrue();
     }

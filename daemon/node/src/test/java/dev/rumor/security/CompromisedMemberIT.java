@@ -9,6 +9,7 @@ import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Token;
 import dev.rumor.metrics.NodeMetrics;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import dev.rumor.protocol.Effect;
@@ -72,7 +73,7 @@ class CompromisedMemberIT extends SecuredNodes {
         metrics.bindTo(registry);
         Rumor victim = start("n1", null, metrics);
         Rumor stopped = start("n2", victim);
-        Origin origin = stopped.host().ready().join();
+        Origin origin = AssembledNode.of(stopped).ready().join();
         await().atMost(TIMEOUT).until(() -> activeMembers(victim).size() == 2);
         stopped.close();
 
@@ -175,7 +176,7 @@ class CompromisedMemberIT extends SecuredNodes {
     }
 
     private static boolean hasRecord(Rumor node, RecordId id) {
-        return node.host()
+        return AssembledNode.of(node)
                 .api()
                 .openEmbedded()
                 .record(id)

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Member;
 import dev.rumor.client.security.Token;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.protocol.cluster.Details;
 import java.io.IOException;
@@ -88,11 +89,11 @@ class EvictionTest extends GrantingNodes {
         Rumor n1 = start("n1");
         Rumor n2 = join("n2", n1, "access-file", accessFile);
         loseMember(n1, n2);
-        n2.host().setDetail(Details.ADMINS, "");
-        await().until(() -> n1.host().state().join().status().members().stream()
+        AssembledNode.of(n2).setDetail(Details.ADMINS, "");
+        await().until(() -> AssembledNode.of(n1).state().join().status().members().stream()
                 .anyMatch(each -> each.member().name().equals("n2")
                         && !each.member().details().has(Details.ADMINS)));
-        n2.host().close().join();
+        AssembledNode.of(n2).close().join();
         await().until(() -> n1.health().absentFor().containsKey("n2"));
         return n1;
     }
@@ -103,8 +104,8 @@ class EvictionTest extends GrantingNodes {
         Rumor n2 = join("n2", n1, "access-file", "" + file("theirs"));
         Rumor n3 = join("n3", n1, "access-file", "" + file("theirs"));
         loseMember(n1, n2, n3);
-        n2.host().close().join();
-        n3.host().close().join();
+        AssembledNode.of(n2).close().join();
+        AssembledNode.of(n3).close().join();
         eventually(() -> n1.status().connected() == 0);
         return n1;
     }
@@ -119,7 +120,7 @@ class EvictionTest extends GrantingNodes {
     @Test
     void anAdminTokenOfAnAbsentMajoritySucceedsAfterARestart() throws IOException {
         Files.copy(file("access"), file("theirs"));
-        loseMajority().host().close().join();
+        AssembledNode.of(loseMajority()).close().join();
         Rumor n1 = start("n1");
 
         assertThat(connect(n1, ops).evict("lost", true)).isTrue();
@@ -136,7 +137,7 @@ class EvictionTest extends GrantingNodes {
         Token root = addToken("root", "admin");
         reload(n1);
         reload(n2);
-        n2.host().close().join();
+        AssembledNode.of(n2).close().join();
         eventually(() -> n1.status().connected() == 0);
 
         assertThat(connect(n1, root).evict("lost", true)).isTrue();

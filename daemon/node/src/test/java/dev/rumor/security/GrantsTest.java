@@ -23,6 +23,7 @@ import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.StatementSigner;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +56,7 @@ class GrantsTest extends GrantingNodes {
         assertThatThrownBy(() -> grant(admin, "ci", "get *")).hasMessageContaining("is in use");
 
         eventually(() -> admin.change("ci", "write b", NEVER).isComplete());
-        first.host().queues().join();
+        AssembledNode.of(first).queues().join();
         client.broadcast("b", DATA);
         assertThatThrownBy(() -> client.broadcast("a", DATA)).hasMessageContaining("permission denied");
 
@@ -349,7 +350,7 @@ class GrantsTest extends GrantingNodes {
         }
         assertThatThrownBy(() -> first.set("more", DATA).join()).hasMessageContaining("limit");
         Rumor small = join("n2", first, "key-capacity", "1MiB");
-        eventually(() -> small.host()
+        eventually(() -> AssembledNode.of(small)
                 .api()
                 .keys()
                 .whyNotReady()

@@ -14,6 +14,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
@@ -90,7 +91,7 @@ class RevokedNodeTest extends GrantingNodes {
         awaitDrops(
                 member,
                 DropReason.AUTHENTICATION_FAILED,
-                1 + (int) member.host().dropCount(DropReason.AUTHENTICATION_FAILED));
+                1 + (int) AssembledNode.of(member).dropCount(DropReason.AUTHENTICATION_FAILED));
         assertThat(member.get("forged")).isEmpty();
         assertThat(stolen.status().connected()).isZero();
         assertThat(stolen.get("private")).isEmpty();
@@ -147,7 +148,9 @@ class RevokedNodeTest extends GrantingNodes {
         n3.close();
         Rumor again = start("n3", "data-dir", "" + file("empty"), "seeds", "" + n2.address());
         awaitDrops(
-                n2, DropReason.AUTHENTICATION_FAILED, 2 + (int) n2.host().dropCount(DropReason.AUTHENTICATION_FAILED));
+                n2,
+                DropReason.AUTHENTICATION_FAILED,
+                2 + (int) AssembledNode.of(n2).dropCount(DropReason.AUTHENTICATION_FAILED));
         assertThat(names(n2)).containsExactly("n1", "n2");
         again.close();
 
@@ -182,7 +185,7 @@ class RevokedNodeTest extends GrantingNodes {
         n3.close();
         Path leaked = Files.move(file("n3.pem"), file("leaked.pem"));
         Rumor renewed = start("n3", "seeds", "" + n1.address());
-        eventually(() -> n1.host().state().join().status().members().stream()
+        eventually(() -> AssembledNode.of(n1).state().join().status().members().stream()
                 .anyMatch(each -> Arrays.equals(
                         Base64.getDecoder().decode(each.member().proof().admission()),
                         security(renewed).admission())));

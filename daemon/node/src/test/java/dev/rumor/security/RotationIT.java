@@ -13,6 +13,7 @@ import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,7 +126,8 @@ class RotationIT extends SecuredNodes {
 
     private void checkRefused(Token oldToken, NodeSecurity oldNode) {
         Rumor node = nodes.all().getFirst();
-        assertThat(node.host().dropCount(DropReason.CREDENTIALS_REVOKED)).isPositive();
+        assertThat(AssembledNode.of(node).dropCount(DropReason.CREDENTIALS_REVOKED))
+                .isPositive();
         assertThatThrownBy(() -> connect(node, oldToken)).hasMessageContaining("the node is not trusted");
         assertThatThrownBy(() -> authenticate(openTls(node, oldNode.tcpContext(false)), oldNode))
                 .isInstanceOf(SSLException.class);

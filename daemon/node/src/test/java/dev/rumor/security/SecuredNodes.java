@@ -12,6 +12,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Origin;
@@ -75,7 +76,10 @@ abstract class SecuredNodes {
         for (AutoCloseable each : connections) {
             each.close();
         }
-        nodes.all().stream().map(each -> each.host().close()).toList().forEach(CompletableFuture::join);
+        nodes.all().stream()
+                .map(each -> AssembledNode.of(each).close())
+                .toList()
+                .forEach(CompletableFuture::join);
         LOGGER.detachAppender(events);
         LOGGER.setLevel(null);
         assertThat(log()).doesNotContain("internal error");
@@ -132,19 +136,19 @@ abstract class SecuredNodes {
     }
 
     static NodeSecurity security(Rumor node) {
-        return node.host().security().orElseThrow();
+        return AssembledNode.of(node).security().orElseThrow();
     }
 
     /// Returns when the node has applied its files to all connections.
     static void reload(Rumor node) {
         security(node).refresh(LoggerFactory.getLogger("rumor." + node.name()));
-        node.host().queues().join(); // passes through the event loops of the clients and of the node
+        AssembledNode.of(node).queues().join(); // passes through the event loops of the clients and of the node
     }
 
     static void awaitDrops(Rumor node, DropReason reason, int count) {
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(TIMEOUT)
-                .until(() -> node.host().dropCount(reason) >= count);
+                .until(() -> AssembledNode.of(node).dropCount(reason) >= count);
     }
 
     /// Creates a token for the file `secret`, and adds it to the access file.

@@ -13,6 +13,7 @@ import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.QueueLevel;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -162,7 +163,8 @@ class StrangerIT extends SecuredNodes {
             send(socket, Handshake.frame(new byte[0], proofs), preface, frames);
             awaitClose(socket, answers);
         }
-        assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(5);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.AUTHENTICATION_FAILED))
+                .isEqualTo(5);
         assertThat(log()).contains("refused 127.0.0.1:");
         return answers.toString(ISO_8859_1);
     }
@@ -198,7 +200,8 @@ class StrangerIT extends SecuredNodes {
         send(reflected, Handshake.frame(Handshake.greeting(Handshake.PEER), List.of()));
         send(reflected, Handshake.frame(new byte[0], Handshake.proofs(receive(reflected), Encoding.KEY_BYTES)));
         awaitClose(reflected);
-        assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(2);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.AUTHENTICATION_FAILED))
+                .isEqualTo(2);
         assertThat(log()).contains("its signature is not valid for this connection");
     }
 
@@ -213,7 +216,8 @@ class StrangerIT extends SecuredNodes {
         Socket asPeer = signIn(admin);
         send(asPeer, PEER, hello("default", "n3"));
         awaitClose(asPeer);
-        assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(2);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.AUTHENTICATION_FAILED))
+                .isEqualTo(2);
         assertThat(log()).contains("its credentials are for a node");
     }
 
@@ -254,7 +258,8 @@ class StrangerIT extends SecuredNodes {
                 }
             }
         }
-        assertThat(node.host().dropCount(DropReason.PERMISSION_DENIED)).isGreaterThan(50);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.PERMISSION_DENIED))
+                .isGreaterThan(50);
     }
 
     @Test
@@ -267,15 +272,15 @@ class StrangerIT extends SecuredNodes {
         SSLSocket stalled = openTls(node, stranger.tcpContext(false));
         greet(stalled, Handshake.PEER);
         greet(openTls(node, stranger.tcpContext(false)), Handshake.CLIENT);
-        assertThat(node.host().queues().join())
+        assertThat(AssembledNode.of(node).queues().join())
                 .extracting(QueueLevel::name, QueueLevel::size)
                 .contains(tuple("peers", 1L), tuple("clients", 0L));
         connect(node, admin).status();
         startWithSecret("n3", "secret");
         awaitCluster();
         awaitClose(stalled);
-        assertThat(node.host().dropCount(DropReason.TOO_MANY_HANDSHAKES)
-                        + node.host().dropCount(DropReason.HANDSHAKE_TIMEOUT))
+        assertThat(AssembledNode.of(node).dropCount(DropReason.TOO_MANY_HANDSHAKES)
+                        + AssembledNode.of(node).dropCount(DropReason.HANDSHAKE_TIMEOUT))
                 .isGreaterThanOrEqualTo(1_100);
         assertThat(log()).contains("no handshake within 5 s");
     }

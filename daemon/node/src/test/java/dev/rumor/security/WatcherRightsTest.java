@@ -17,6 +17,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.security.Token;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -143,7 +144,7 @@ class WatcherRightsTest extends SecuredNodes {
                 "the watcher of db: a�b",
                 "the watcher of files: no disk");
         awaitMessages(client::doctor, "a watcher needs attention");
-        assertThat(node.host().failingWatchers()).isEqualTo(3);
+        assertThat(AssembledNode.of(node).failingWatchers()).isEqualTo(3);
 
         gate.reportSuccess(cursor);
         service.close();
@@ -164,7 +165,7 @@ class WatcherRightsTest extends SecuredNodes {
         service.run();
 
         allow("get other/");
-        await().until(() -> node.host().failingWatchers() == 2);
+        await().until(() -> AssembledNode.of(node).failingWatchers() == 2);
         assertThatThrownBy(() -> keys.accept("app/")).isInstanceOf(RumorException.class);
         assertThatThrownBy(() -> keys.accept("typo/")).isInstanceOf(RumorException.class);
         allow("get app/ discover db");

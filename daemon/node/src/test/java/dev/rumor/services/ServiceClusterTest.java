@@ -21,6 +21,7 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.security.Rights;
 import dev.rumor.metrics.NodeMetrics;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.ListenerSubscription;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -70,7 +71,7 @@ public class ServiceClusterTest {
 
     static Services services(Rumor node, String rights) {
         Client client = new Client(new Rights("test", Rights.parseRules(List.of(rights.split(" ")))), true, "test");
-        return node.host().api().open(client, Duration.ofMinutes(1)).services();
+        return AssembledNode.of(node).api().open(client, Duration.ofMinutes(1)).services();
     }
 
     public static void awaitStatuses(Rumor node, String service, CheckStatus... expected) {

@@ -19,6 +19,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.services.registry.CheckCipher;
@@ -74,21 +75,29 @@ class ServiceLifetimeTest {
         node.register(WEB).join();
         node.updateCheck("alive", WARNING, "").join();
         awaitStatuses(other, "web", WARNING);
-        StateMap map = other.host().api().keys().map();
+        StateMap map = AssembledNode.of(other).api().keys().map();
         assertThat(map.listSystem(SystemKeys.OWNED).getFirst().value())
                 .asString(StandardCharsets.ISO_8859_1)
                 .contains("web")
                 .doesNotContain("password");
 
         node.close();
-        other.host().api().openEmbedded().evict("durable", true, "", false).join();
+        AssembledNode.of(other)
+                .api()
+                .openEmbedded()
+                .evict("durable", true, "", false)
+                .join();
         await().until(() -> map.listSystem(SystemKeys.OWNED).isEmpty());
         Rumor returned = startOnDisk(seeds);
         awaitStatuses(other, "web", WARNING);
         returned.updateCheck("alive", PASSING, "").join();
         awaitStatuses(other, "web", PASSING);
 
-        returned.host().api().openEmbedded().leave(Duration.ofMinutes(1)).join();
+        AssembledNode.of(returned)
+                .api()
+                .openEmbedded()
+                .leave(Duration.ofMinutes(1))
+                .join();
         awaitStatuses(other, "web");
     }
 
@@ -126,7 +135,7 @@ class ServiceLifetimeTest {
         assertThatThrownBy(node.register(web)::join).hasMessageContaining("a request cannot register a script");
         assertThatThrownBy(node.addCheck(script.withId("d"))::join).hasMessageContaining("--check-scripts");
         assertThat(node.instances("web").toString()).doesNotContain("password");
-        assertThat(node.host().api().keys().map().listSystem(SystemKeys.OWNED))
+        assertThat(AssembledNode.of(node).api().keys().map().listSystem(SystemKeys.OWNED))
                 .map(entry -> new String(entry.value(), StandardCharsets.ISO_8859_1))
                 .anyMatch(text -> text.contains("script"))
                 .noneMatch(text -> text.contains("password"));
@@ -166,8 +175,10 @@ class ServiceLifetimeTest {
                 sample.resolve("cluster.secret").toString(),
                 "forget-after",
                 "3650d");
-        StateMap map =
-                nodes.start("n2", settings).ready().join().host().api().keys().map();
+        StateMap map = AssembledNode.of(nodes.start("n2", settings).ready().join())
+                .api()
+                .keys()
+                .map();
 
         assertThat(map.listSystem(SystemKeys.OWNED))
                 .filteredOn(entry -> new String(entry.value(), StandardCharsets.ISO_8859_1).contains("service:web"))

@@ -13,6 +13,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.state.entry.SystemKeys;
@@ -57,7 +58,7 @@ class UnstoredHealthTest {
 
     private Rumor startTooSmall() throws IOException {
         Rumor node = start("64KiB");
-        await().until(node.host().api().services().local()::isLoaded);
+        await().until(AssembledNode.of(node).api().services().local()::isLoaded);
         assertThat(services(node, "admin").current()).isEmpty();
         return node;
     }
@@ -116,7 +117,7 @@ class UnstoredHealthTest {
     }
 
     private Stream<String> storedChecks() {
-        return other.host().api().keys().map().listSystem(SystemKeys.OWNED).stream()
+        return AssembledNode.of(other).api().keys().map().listSystem(SystemKeys.OWNED).stream()
                 .flatMap(entry -> RegistrationCodec.decode(entry.value(), _ -> Optional.empty()).states().stream())
                 .map(check -> check.id() + " " + check.status());
     }

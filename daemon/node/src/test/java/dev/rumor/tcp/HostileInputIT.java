@@ -12,6 +12,7 @@ import dev.rumor.client.Address;
 import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.host.DropReason;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestTimeout;
@@ -140,7 +141,8 @@ class HostileInputIT {
         for (int k = 0; k < 200; k++) {
             assertClosed(connect(("garbage " + k).getBytes(US_ASCII)));
         }
-        assertThat(node.host().dropCount(DropReason.UNKNOWN_PROTOCOL)).isEqualTo(200);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.UNKNOWN_PROTOCOL))
+                .isEqualTo(200);
         assertThat(lines())
                 .filteredOn(line -> line.contains("unknown protocol"))
                 .hasSize(1);
@@ -172,7 +174,7 @@ class HostileInputIT {
         assertThat(new String(browser.getInputStream().readAllBytes(), US_ASCII))
                 .startsWith("HTTP/1.1 400")
                 .contains("not for HTTP");
-        assertThat(node.host().dropCount(DropReason.UNEXPECTED_HTTP)).isEqualTo(1);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.UNEXPECTED_HTTP)).isEqualTo(1);
         assertStillWorking();
     }
 
@@ -201,8 +203,10 @@ class HostileInputIT {
         Socket connection = connectPeer("x");
         writeUntilClosed(connection, new byte[MIB]);
         assertClosed(connection);
-        assertThat(node.host().dropCount(DropReason.INVALID_CLIENT_REQUEST)).isEqualTo(1);
-        assertThat(node.host().dropCount(DropReason.INVALID_PEER_MESSAGE)).isEqualTo(1);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.INVALID_CLIENT_REQUEST))
+                .isEqualTo(1);
+        assertThat(AssembledNode.of(node).dropCount(DropReason.INVALID_PEER_MESSAGE))
+                .isEqualTo(1);
         assertStillWorking();
     }
 
@@ -211,8 +215,8 @@ class HostileInputIT {
         for (int k = 0; k < 300; k++) {
             connect();
         }
-        await().until(() ->
-                node.host().dropCount(DropReason.TOO_MANY_HANDSHAKES) == 300 - PendingConnections.MAX_PENDING);
+        await().until(() -> AssembledNode.of(node).dropCount(DropReason.TOO_MANY_HANDSHAKES)
+                == 300 - PendingConnections.MAX_PENDING);
         assertThat(lines())
                 .filteredOn(line -> line.contains("too many connections without a handshake"))
                 .hasSize(1);
@@ -224,7 +228,7 @@ class HostileInputIT {
         for (int k = 0; k < MAX_CLIENTS + 10; k++) {
             connect(CLIENT);
         }
-        await().until(() -> node.host().dropCount(DropReason.IDLE_CLIENT) == 10);
+        await().until(() -> AssembledNode.of(node).dropCount(DropReason.IDLE_CLIENT) == 10);
         assertThat(reply(sockets.getFirst())).contains("it was idle");
         assertStillWorking();
     }
@@ -249,7 +253,7 @@ class HostileInputIT {
             writeUntilClosed(connect(CLIENT, new byte[] {0, (byte) 0x90, 0, 0}), half);
             assertThat(directBytes() - before).isLessThan(ConnectionLimits.maxBufferedBytes() + 64L * MIB);
         }
-        await().until(() -> node.host().dropCount(DropReason.MEMORY_LIMIT) > 0);
+        await().until(() -> AssembledNode.of(node).dropCount(DropReason.MEMORY_LIMIT) > 0);
         assertStillWorking();
     }
 
@@ -264,7 +268,7 @@ class HostileInputIT {
             connect(CLIENT, read, read, STATUS, STATUS);
             assertThat(directBytes() - before).isLessThan(ConnectionLimits.maxBufferedBytes() + 64L * MIB);
         }
-        await().until(() -> node.host().dropCount(DropReason.MEMORY_LIMIT) > 0);
+        await().until(() -> AssembledNode.of(node).dropCount(DropReason.MEMORY_LIMIT) > 0);
         assertThat(directBytes() - before).isLessThan(ConnectionLimits.maxBufferedBytes() + 64L * MIB);
         assertStillWorking();
     }

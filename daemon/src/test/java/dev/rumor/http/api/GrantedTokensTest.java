@@ -16,6 +16,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.program.ProgramSettings;
 import dev.rumor.security.NodeSecurity;
 import java.io.ByteArrayOutputStream;
@@ -162,7 +163,7 @@ class GrantedTokensTest {
         save("old", as("ops", 0, "access grant old --allow set_a/_get_a/"));
         save("unknown", run(0, "token --as unknown --secret-file @secret"));
         as("ops", 0, "set a/k 1");
-        NodeSecurity security = node.rumor().host().security().orElseThrow();
+        NodeSecurity security = AssembledNode.of(node.rumor()).security().orElseThrow();
         security.beginReturn();
 
         assertThat(get("unknown", "/v1/keys/a/k").statusCode()).isEqualTo(503);

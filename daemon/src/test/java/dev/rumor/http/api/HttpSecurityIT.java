@@ -8,6 +8,7 @@ import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.program.ProgramSettings;
 import dev.rumor.security.NodeSecurity;
 import java.io.IOException;
@@ -60,7 +61,7 @@ class HttpSecurityIT {
                 "access-file",
                 grant(rights).toString());
         node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
-        security = node.rumor().host().security().orElseThrow();
+        security = AssembledNode.of(node.rumor()).security().orElseThrow();
         admin = security.localToken();
         client = HttpTestClient.trusting(security.httpsCertificate());
         await().until(() -> send(null, "GET /ready").statusCode() == 200);

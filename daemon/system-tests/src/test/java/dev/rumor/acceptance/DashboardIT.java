@@ -23,6 +23,7 @@ import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.EarlierRelease;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestJob;
@@ -143,7 +144,7 @@ class DashboardIT {
     }
 
     private static Token admin(Rumor node) {
-        return node.host().security().orElseThrow().localToken();
+        return AssembledNode.of(node).security().orElseThrow().localToken();
     }
 
     private KeyWatch startWatcher(Rumor node) throws IOException {

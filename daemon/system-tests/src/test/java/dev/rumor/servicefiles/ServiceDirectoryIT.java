@@ -13,6 +13,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.http.api.HttpTestClient;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
@@ -44,7 +45,7 @@ class ServiceDirectoryIT {
     @Test
     void aBrokenOrRefusedFileKeepsItsServicesAndDoesNotBlockOthers() throws IOException {
         Rumor node = nodes.start("n1", Map.of());
-        Services services = ServiceDirectory.servicesOf(node.host().api());
+        Services services = ServiceDirectory.servicesOf(AssembledNode.of(node).api());
         write("a.json", "\uFEFF{'service':{'name':'a'},\r\n'checks':[{'name':'c','service_id':'a','ttl':'1h'}]}");
         write("b.json", "# generated\n{'services':[{'name':'b'},]} // end");
         write(".#a.json", "lock");
@@ -79,7 +80,10 @@ class ServiceDirectoryIT {
         awaitServices(node, "a", "b", "c");
         Files.delete(directory.resolve("b.json"));
         awaitServices(node, "a", "c");
-        assertThat(ServiceDirectory.servicesOf(node.host().api()).local().join().checks())
+        assertThat(ServiceDirectory.servicesOf(AssembledNode.of(node).api())
+                        .local()
+                        .join()
+                        .checks())
                 .map(CheckState::id)
                 .contains("disk", "service:a")
                 .doesNotContain("load");
@@ -138,7 +142,7 @@ class ServiceDirectoryIT {
         log.setLevel(Level.WARN);
         log.addAppender(lines);
         try (ServiceDirectory files = new ServiceDirectory(directory, log)) {
-            files.follow(ServiceDirectory.servicesOf(node.host().api()));
+            files.follow(ServiceDirectory.servicesOf(AssembledNode.of(node).api()));
             awaitServices(node, "a", "b", "web");
             assertThat(files.reload().join()).isEmpty();
         }
@@ -151,8 +155,8 @@ class ServiceDirectoryIT {
 
     @Test
     void aCheckFindsItsServiceInALaterFileAlthoughAThirdFileIsRefused() throws IOException {
-        Services services =
-                ServiceDirectory.servicesOf(nodes.start("n1", Map.of()).host().api());
+        Services services = ServiceDirectory.servicesOf(
+                AssembledNode.of(nodes.start("n1", Map.of())).api());
         write("a.hcl", "check { name = 'beat', service_id = 'web', ttl = '1h' }");
         write("b.hcl", "service { name = 'web' }");
         write("c.hcl", "check { name = 'disk', args = ['true'], interval = '1h' }");
@@ -180,7 +184,7 @@ class ServiceDirectoryIT {
     @Test
     void aNewServiceWaitsForItsSeparateCheck() throws IOException {
         Rumor node = nodes.start("n1", Map.of());
-        Services services = ServiceDirectory.servicesOf(node.host().api());
+        Services services = ServiceDirectory.servicesOf(AssembledNode.of(node).api());
         write("a.hcl", "service { name = 'a' }");
         write("b.hcl", "service { name = 'b' }");
         write(
@@ -212,7 +216,7 @@ class ServiceDirectoryIT {
     }
 
     private static void awaitStatus(Rumor node, CheckStatus... status) {
-        Services services = ServiceDirectory.servicesOf(node.host().api());
+        Services services = ServiceDirectory.servicesOf(AssembledNode.of(node).api());
         await().untilAsserted(() -> assertThat(services.local().join().checks())
                 .extracting(CheckState::status)
                 .containsExactly(status));

@@ -24,6 +24,7 @@ import dev.rumor.client.TopicPatterns;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.LoopQueryHost;
 import dev.rumor.keys.replica.MemberEntries;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.cluster.Removal;
@@ -75,12 +76,13 @@ class LocalConsumerTest {
     @BeforeEach
     void start() throws IOException {
         node = nodes.start("n1").ready().join();
-        TcpHost host = node.host().tcp();
+        TcpHost host = AssembledNode.of(node).tcp();
         ConsumerFiles files = new ConsumerFiles(Optional.empty(), NOPLogger.NOP_LOGGER);
         var context = new LocalConsumer.Context(
                 "n1", host, host.subscriptions(), files, new ConsumerNotes(host, files, clock::get), clock::get);
         MemberQueries queries = new MemberQueries(new LoopQueryHost(host.node(), host::send, host.loop(), null));
-        var parts = new ConsumerRegistry.Parts(host, "n1", node.host().api().keys(), queries, true);
+        var parts = new ConsumerRegistry.Parts(
+                host, "n1", AssembledNode.of(node).api().keys(), queries, true);
         local = onLoop(() -> {
             var registry = new ConsumerRegistry<>(
                     parts,
@@ -117,7 +119,7 @@ class LocalConsumerTest {
     }
 
     private <T> T onLoop(Supplier<T> task) {
-        return node.host().tcp().onLoop(task).join();
+        return AssembledNode.of(node).tcp().onLoop(task).join();
     }
 
     private RecordBatch nextBatch() {
@@ -148,7 +150,7 @@ class LocalConsumerTest {
         Subject subject =
                 new Subject(ApiMapper.origin(id), List.of(id.number()), "cache", SentRecord.checksum(payload), true);
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        node.host()
+        AssembledNode.of(node)
                 .loop()
                 .execute(() -> answers.answerInquiry(
                         ConsumerCodec.encode(new Inquiry(subject, List.of(), 0)), answer::complete));

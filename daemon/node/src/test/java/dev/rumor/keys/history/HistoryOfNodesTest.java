@@ -19,6 +19,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.storage.Disk;
@@ -84,7 +85,7 @@ class HistoryOfNodesTest {
 
     private static Session session(Rumor node, String rights) {
         Client client = new Client(new Rights("test", Rights.parseRules(List.of(rights.split(" ")))), true, "test");
-        return node.host().api().open(client, Duration.ofMinutes(1));
+        return AssembledNode.of(node).api().open(client, Duration.ofMinutes(1));
     }
 
     private static void assertFails(CompletableFuture<?> request, String message) {

@@ -9,6 +9,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Purged;
 import dev.rumor.client.RolloutPlan;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
@@ -166,8 +167,15 @@ class PurgeTest {
         Rumor node = nodes.start("memory");
         set(node, "password", SECRET, "new");
         assertThat(node.purgeHistory("password", false).join().remainsIn()).isEmpty();
-        await().until(() ->
-                node.host().state().join().status().logs().getFirst().begin().number() > 0);
+        await().until(() -> AssembledNode.of(node)
+                        .state()
+                        .join()
+                        .status()
+                        .logs()
+                        .getFirst()
+                        .begin()
+                        .number()
+                > 0);
 
         Rumor joiner = start("joiner", node);
         await().until(() -> get(joiner, "password").equals("new"));

@@ -41,7 +41,7 @@ class MemberEntriesTest {
     @Test
     void aClientCannotFloodTheClusterWithChanges() throws IOException {
         try (TestNodes nodes = new TestNodes()) {
-            AssembledNode node = nodes.start("n1").ready().join().host();
+            AssembledNode node = AssembledNode.of(nodes.start("n1").ready().join());
             TcpHost host = node.tcp();
             var kind = new MemberEntries.Kind<Integer>("test/", _ -> Optional.empty(), _ -> new byte[0], _ -> 0);
             var entries = new MemberEntries<>(host, node.api().keys().owned(), "n1", kind, new Owner());

@@ -18,6 +18,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.host.DropReason;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;
@@ -98,7 +99,7 @@ class UndecodableEntriesTest {
     /// Returns when the other node has applied the entry.
     private void write(String key, byte[] value) {
         Draft draft = Draft.put(key, value).with(SystemKeys.isOwned(key) ? Lifetime.WHILE_UP : Lifetime.PERMANENT);
-        bad.host()
+        AssembledNode.of(bad)
                 .api()
                 .keys()
                 .owned()
@@ -111,7 +112,7 @@ class UndecodableEntriesTest {
 
     /// Otherwise the writer would repair its entry at once.
     private void stopTurnsOfWriter() {
-        bad.host().api().restarts().memberLeft();
+        AssembledNode.of(bad).api().restarts().memberLeft();
     }
 
     private List<String> findings() {
@@ -136,7 +137,8 @@ class UndecodableEntriesTest {
         String kinds = "consumers, external services, jobs, %srollout notes, rollouts, services";
 
         awaitFinding("bad (" + kinds.formatted("restarts, ") + ")");
-        assertThat(good.host().dropCount(DropReason.UNDECODABLE_KEYS)).isEqualTo(7);
+        assertThat(AssembledNode.of(good).dropCount(DropReason.UNDECODABLE_KEYS))
+                .isEqualTo(7);
 
         restartReader();
         awaitFinding("bad (" + kinds.formatted("restarts, ") + ")");
@@ -203,7 +205,7 @@ class UndecodableEntriesTest {
                 bad.consume(ConsumerOptions.of("shop", "news").temporary())) {
             CompletableFuture<Handling> handling = good.broadcastHandled("news", new byte[1], WAIT);
             slow.next();
-            bad.host().api().consumers().registry().entries().close(); // it would repair the entry
+            AssembledNode.of(bad).api().consumers().registry().entries().close(); // it would repair the entry
 
             write(owned("consumers/shop"), GARBAGE);
 

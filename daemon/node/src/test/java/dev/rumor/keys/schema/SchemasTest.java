@@ -19,6 +19,7 @@ import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
@@ -52,7 +53,7 @@ class SchemasTest {
 
     private static Session open(Rumor node, String rules) {
         Rights rights = new Rights("test", Rights.parseRules(List.of(rules.split(" "))));
-        return node.host().api().open(new Client(rights, true, "test"), TestTimeout.LIMIT);
+        return AssembledNode.of(node).api().open(new Client(rights, true, "test"), TestTimeout.LIMIT);
     }
 
     private static CompletableFuture<SchemaReport> add(Rumor node, SchemaRule rule) {

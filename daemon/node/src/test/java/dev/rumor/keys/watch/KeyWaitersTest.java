@@ -9,6 +9,7 @@ import dev.rumor.api.Session;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +24,8 @@ class KeyWaitersTest {
     void aChangeBetweenTheReadAndTheWaitIsNoticed() throws IOException {
         record Client(Rights rights, boolean isOnThisHost, String address) implements Principal {}
         try (TestNodes nodes = new TestNodes()) {
-            NodeApi node = nodes.start("n1", Map.of()).ready().join().host().api();
+            NodeApi node =
+                    AssembledNode.of(nodes.start("n1", Map.of()).ready().join()).api();
             Session session = node.open(new Client(Rights.ALL, true, ""), Duration.ofMinutes(2));
             KeyView before = session.view().join();
             session.write(List.of(KeyChange.set("a/1", new byte[1])), Wait.local())

@@ -11,6 +11,7 @@ import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.security.Rights;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
@@ -80,7 +81,7 @@ class DamagedNodeTest {
     /// A node that has not handled its first event gives a more general reason.
     private static void assertNotReady(Rumor node) {
         Client client = new Client(new Rights("test", Rights.parseRules(List.of("admin"))), true, "test");
-        Session session = node.host().api().open(client, Duration.ofMillis(20));
+        Session session = AssembledNode.of(node).api().open(client, Duration.ofMillis(20));
         await().until(() -> {
             Throwable failure = catchThrowable(session.get("damaged", "")::join);
             assertThat(failure).cause().hasFieldOrPropertyWithValue("code", ErrorCode.NOT_READY);

@@ -18,6 +18,7 @@ import dev.rumor.client.wire.Release;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.ScriptedNode;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestHost;
@@ -136,7 +137,7 @@ class ClientHandlerTest {
         try (Rumor busy = Rumor.start(config, counter);
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             busy.ready().join();
-            busy.host().loop().execute(released::join);
+            AssembledNode.of(busy).loop().execute(released::join);
             List<Future<RecordId>> ids = IntStream.range(0, 24)
                     .mapToObj(k -> writers.submit(() -> {
                         try (RumorClient writer = RumorClient.connect(busy.address(), TestTimeout.LIMIT)) {
