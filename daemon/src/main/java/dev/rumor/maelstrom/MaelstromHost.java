@@ -2,6 +2,7 @@ package dev.rumor.maelstrom;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.host.ProtocolNode;
+import dev.rumor.node.Version;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
@@ -35,7 +36,7 @@ public final class MaelstromHost {
     public record Options(Optional<Workload> workload, Duration deliveryBudget, Duration gossipInterval, int fanout) {
 
         Settings settings(String name, List<String> members) {
-            return Settings.of(name, "maelstrom", List.of(), false, "")
+            return Settings.of(name, "maelstrom", List.of(), false, Version.TEXT)
                     .withFixedMembers(members)
                     .withDeliveryBudget(deliveryBudget)
                     .withGossip(new Settings.Gossip(gossipInterval, fanout, true))

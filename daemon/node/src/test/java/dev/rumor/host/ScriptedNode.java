@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.node.Version;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
@@ -27,7 +28,7 @@ public class ScriptedNode extends ProtocolNode {
     private final List<Long> times = new ArrayList<>();
 
     public ScriptedNode(Script script) {
-        super(Settings.of("n1", "default", List.of(), false, ""), new SplittableRandom(0));
+        super(Settings.of("n1", "default", List.of(), false, Version.TEXT), new SplittableRandom(0));
         this.script = script;
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.wire;
 
+import dev.rumor.node.Version;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
@@ -127,8 +128,8 @@ public final class FuzzedNode {
 
     private void restart() {
         Settings.Retention retention = new Settings.Retention(4_000, 16_000, Duration.ZERO, Settings.WhenFull.MAJORITY);
-        Settings settings =
-                Settings.of("n1", "rumor", List.of("n1:7400"), false, "0.1.0").withRetention(retention);
+        Settings settings = Settings.of("n1", "rumor", List.of("n1:7400"), false, Version.TEXT)
+                .withRetention(retention);
         hasSecurity = received / MAX_MESSAGES % 2 == 1;
         node = new Node(settings, new SplittableRandom(1), hasSecurity ? new LenientSignatures() : null);
         alarm = Long.MAX_VALUE;

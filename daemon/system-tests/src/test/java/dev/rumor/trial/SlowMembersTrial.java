@@ -15,6 +15,7 @@ import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.net.Sockets;
 import dev.rumor.node.TestHost;
+import dev.rumor.node.Version;
 import dev.rumor.protocol.Settings;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.log.SlowDisk;
@@ -118,7 +119,7 @@ final class SlowMembersTrial implements Callable<Integer> {
                 NodeObserver.NONE,
                 (post, loop) -> SlowDisk.store(data, post, loop),
                 bound -> new ProtocolNode(
-                        Settings.of("slow", "default", List.of(Sockets.text(bound)), false, "trial"),
+                        Settings.of("slow", "default", List.of(Sockets.text(bound)), false, Version.TEXT),
                         new SplittableRandom()));
         return TestHost.start(PLAN.payload(), options).tcp();
     }
