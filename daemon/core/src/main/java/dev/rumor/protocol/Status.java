@@ -36,16 +36,6 @@ public record Status(
         this(origin, isCaughtUp, members, logs, bytes, waiting, ClusterVersion.LOWEST, List.of());
     }
 
-    /// The names of the members whose release or `--max-cluster-version` does not allow this version.
-    public List<String> membersBefore(ClusterVersion version) {
-        return members.stream()
-                .map(MemberStatus::member)
-                .filter(member -> ClusterVersion.allowedBy(member.software()).isBefore(version))
-                .map(Member::name)
-                .distinct()
-                .toList();
-    }
-
     public enum Reachability {
         SELF,
         CONNECTED,

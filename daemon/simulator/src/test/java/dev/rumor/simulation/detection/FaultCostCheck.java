@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// of copies that the average member gets of each new report. An id counts as a tenth of a copy.
 final class FaultCostCheck {
 
-    /// In a mesh, and with an older release, a report can arrive on each watch.
+    /// In a mesh, a report can arrive on each watch.
     private static final double MAX_COPIES = 8;
 
     private static final double MAX_COPIES_WITH_OFFERS = 2.5;

@@ -44,9 +44,11 @@ final class DetectorBugs {
                     "members: a node sends its entries instead of offering them",
                     1,
                     "protocol/transfer/EntryExchange.java",
-                    "private void offer(List<Link> receivers, List<Entry> entries) {",
-                    "private void offer(List<Link> receivers, List<Entry> entries) { send(receivers, entries); }"
-                            + " private void unused(List<Link> receivers, List<Entry> entries) {",
+                    """
+                    if (!entries.isEmpty()) {
+                                context.send(
+                                        receivers,""",
+                    "send(receivers, entries); if (false) { context.send(receivers,",
                     Clusters.scenario("all-restart")),
             new PlantedBug(
                     "detector: a node sends too many heartbeats",
