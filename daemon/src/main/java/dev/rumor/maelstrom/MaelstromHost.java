@@ -2,7 +2,6 @@ package dev.rumor.maelstrom;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.host.ProtocolNode;
-import dev.rumor.node.Version;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
@@ -10,6 +9,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.records.RunCodec;
@@ -36,7 +36,8 @@ public final class MaelstromHost {
     public record Options(Optional<Workload> workload, Duration deliveryBudget, Duration gossipInterval, int fanout) {
 
         Settings settings(String name, List<String> members) {
-            return Settings.of(name, "maelstrom", List.of(), false, Version.TEXT)
+            // All members run the same program and exchange no hello messages, so the cluster version never rises.
+            return Settings.of(name, "maelstrom", List.of(), false, ClusterVersion.LOWEST.toString())
                     .withFixedMembers(members)
                     .withDeliveryBudget(deliveryBudget)
                     .withGossip(new Settings.Gossip(gossipInterval, fanout, true))
