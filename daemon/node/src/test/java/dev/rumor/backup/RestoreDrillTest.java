@@ -87,7 +87,7 @@ class RestoreDrillTest extends BackupNodes {
         startRefused("n1", "restored", original);
 
         assertThat(original.members()).hasSize(1);
-        assertThat(original.versions().cluster()).isEqualTo("0.2");
+        assertThat(original.versions().cluster()).isEqualTo("0.7");
     }
 
     @ParameterizedTest

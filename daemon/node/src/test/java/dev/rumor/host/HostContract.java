@@ -69,10 +69,16 @@ public abstract class HostContract {
                         .map(each -> (Effect) new Effect.Send(List.of(link), each))
                         .toList()));
         launch(sender, launch(receiver));
-        await().until(() -> receiver.events(Event.Received.class).size() >= messages.size());
-        assertThat(receiver.events(Event.Received.class))
-                .extracting(Event.Received::message)
-                .containsExactlyElementsOf(messages);
+        await().until(() -> messagesOfCore(receiver).size() >= messages.size());
+        assertThat(messagesOfCore(receiver)).containsExactlyElementsOf(messages);
+    }
+
+    /// The replica of the keys sends its own messages on each accepted link.
+    private static List<Message> messagesOfCore(ScriptedNode receiver) {
+        return receiver.events(Event.Received.class).stream()
+                .map(Event.Received::message)
+                .filter(message -> !(message instanceof Message.StateSync))
+                .toList();
     }
 
     @Test
@@ -170,8 +176,7 @@ public abstract class HostContract {
         await().until(() -> !sender.events(Event.Sent.class).isEmpty());
         await().until(() -> received(receiver, Message.Runs.class) == 1);
         assertThat(sender.events(Event.Sent.class)).containsExactly(new Event.Sent(REFERENCE, second.end()));
-        Message.Runs message =
-                (Message.Runs) receiver.events(Event.Received.class).getFirst().message();
+        Message.Runs message = (Message.Runs) messagesOfCore(receiver).getFirst();
         assertThat(message.delivery()).isEqualTo(new Message.Delivery(true, false));
         assertThat(message.runs()).containsExactly(first, second);
         assertThat(message.runs().getFirst().bytes()).isEqualTo(first.bytes());

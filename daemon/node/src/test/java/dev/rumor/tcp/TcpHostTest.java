@@ -22,6 +22,7 @@ import dev.rumor.tcp.peers.SeedVisitors;
 import dev.rumor.wire.peers.HandshakeFields;
 import dev.rumor.wire.peers.PeerCodec;
 import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -233,10 +234,14 @@ class TcpHostTest extends LinkedHostContract {
             await().until(() -> !node.events(Event.Connected.class).isEmpty());
 
             host.close();
-            socket.getInputStream().skipNBytes(Integer.BYTES);
+            DataInputStream input = new DataInputStream(socket.getInputStream());
+            int size = PeerCodec.encode(LARGE).length - Integer.BYTES;
+            for (int next = input.readInt(); next != size; next = input.readInt()) {
+                input.skipNBytes(next); // a message of the replica
+            }
             write(socket, new Message.Ping(1));
 
-            assertThat(socket.getInputStream().readAllBytes()).hasSize(PeerCodec.encode(LARGE).length - Integer.BYTES);
+            assertThat(input.readAllBytes()).hasSize(size);
         }
     }
 

@@ -40,6 +40,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.records.RunCodec;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -158,7 +159,10 @@ final class PeerEncoder {
                 .setProcess(message.process())
                 .setVersion(message.version())
                 .setAccepted(message.wasAccepted())
-                .setClusterVersion(message.clusterVersion().toString())
+                .setClusterVersion(
+                        message.clusterVersion().equals(ClusterVersion.FIRST)
+                                ? ""
+                                : message.clusterVersion().toString())
                 .setEntries(message.entries())
                 .setSoftware(message.software());
         return message.claim() == null ? hello : hello.setClaim(ClaimCodec.encode(message.claim(), this));
