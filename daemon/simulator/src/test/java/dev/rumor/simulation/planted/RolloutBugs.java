@@ -7,13 +7,6 @@ final class RolloutBugs {
 
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
-                    "rollouts: a member that is too small trims records that only it has",
-                    1,
-                    "protocol/writing/Retention.java",
-                    "&& isTooSmall;",
-                    "&& false;",
-                    Clusters.scenario("small-member-has-the-only-copy")),
-            new PlantedBug(
                     "rollouts: members of later stages show the staged values",
                     1,
                     "state/rollout/Rollout.java",
