@@ -90,7 +90,7 @@ class RestoredClusterTest extends BackupNodes {
 
         Rumor restored = startRestored(backup(old), "n1");
         assertThat(get(restored, "rate")).isEqualTo("oops");
-        assertThat(restored.versions().cluster()).isEqualTo("0.4");
+        assertThat(restored.versions().cluster()).isEqualTo("0.7");
         assertThatThrownBy(() -> set(restored, "rate", "again")).hasMessageContaining("breaks the rule");
     }
 
@@ -135,7 +135,7 @@ class RestoredClusterTest extends BackupNodes {
 
         try (Rumor restored = startRestored(file, "n1")) {
             assertThat(restored.list("")).isEqualTo(old.list(""));
-            assertThat(restored.versions().cluster()).isEqualTo("0.3");
+            assertThat(restored.versions().cluster()).isEqualTo("0.7");
             assertThat(wholeHistory(restored)).hasSize(6).isEqualTo(wholeHistory(old));
         }
         Rumor restarted = start("n1", "restored");

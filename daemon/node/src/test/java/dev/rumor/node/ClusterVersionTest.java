@@ -203,6 +203,7 @@ class ClusterVersionTest {
             Rumor first = startOnDisk(Map.of("seeds", dead, "first", "true", "max-cluster-version", "0.7"));
             assertThat(first.versions().cluster()).isEqualTo("0.7");
             try (Rumor second = nodes.start("second", Map.of("seeds", dead + "," + first.address()))) {
+                await().until(() -> Stream.of(first, second).allMatch(each -> TestNodes.seesCompleteCluster(each, 2)));
                 awaitVersion("0.7", first, second);
                 assertThat(first.awaitedSeeds()).isEmpty();
             }

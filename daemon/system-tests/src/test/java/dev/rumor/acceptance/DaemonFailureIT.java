@@ -124,7 +124,9 @@ class DaemonFailureIT {
     /// Replaces the directory with one of release 0.3.
     private static void failMigrations(SmallDisk disk) throws IOException {
         for (String name : Disk.of(disk.data()).fileNames()) {
-            Files.deleteIfExists(disk.data().resolve(name));
+            if (!name.equals("lock")) {
+                Files.deleteIfExists(disk.data().resolve(name));
+            }
         }
         Files.writeString(disk.data().resolve("node"), "format=3\nname=old\n");
         OldStateFile.write(disk.data(), 2_000, 900);

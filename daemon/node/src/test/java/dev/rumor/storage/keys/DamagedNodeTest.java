@@ -14,6 +14,7 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.storage.log.SampleData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,14 +144,15 @@ class DamagedNodeTest {
     }
 
     @Test
-    void theFileForAnEarlierReleaseRepairsTheStore() throws IOException {
-        try (Rumor node = start("n1")) {
-            writeKeys(node);
-            trimLog(node, node);
-        }
+    void theFileForAnEarlierReleaseRepairsTheStore() throws Exception {
+        Files.move(SampleData.unpack("lone-0.7", directory).resolve("stopped/n1"), directory.resolve("n1"));
         Path file = directory.resolve("n1").resolve(SqliteRowStore.NAME);
-        Files.writeString(file, Files.readString(file, ISO_8859_1).replace("first value", "wrong value"), ISO_8859_1);
+        assertThat(file).content(ISO_8859_1).contains("early 1.2");
+        Files.writeString(file, Files.readString(file, ISO_8859_1).replace("early 1.2", "wrong 1.2"), ISO_8859_1);
 
-        assertHasKeys(start("n1"));
+        Rumor node = start("n1").ready().join();
+
+        assertThat(node.list("")).hasSize(8);
+        assertThat(node.get("early/k1").flatMap(KeyValue::text)).contains("early 1.2");
     }
 }
