@@ -119,6 +119,11 @@ public final class RolloutReport {
             return message.getReason();
         }
 
+        /// See [RolloutReport#reasonWithoutOutput].
+        public String reasonWithoutOutput() {
+            return message.hasReasonWithoutOutput() ? message.getReasonWithoutOutput() : reason();
+        }
+
         public Role role() {
             return message.getHasStoppedJob() ? Role.STOPPED : Labels.parse(message.getRole(), Role.UNKNOWN);
         }
@@ -265,6 +270,11 @@ public final class RolloutReport {
         return info.getReason();
     }
 
+    /// The reason without the output of a failed gate, which can quote any value that the program of the gate reads.
+    public String reasonWithoutOutput() {
+        return info.hasReasonWithoutOutput() ? info.getReasonWithoutOutput() : reason();
+    }
+
     /// The index of the current or last stage in [#stages], from 0.
     public int stage() {
         return info.getStage();
@@ -323,6 +333,11 @@ public final class RolloutReport {
         return state == State.COMPLETED
                 && (untestedKeys() == 0
                         || deployment().map(Deployment::allowsUntested).orElse(true));
+    }
+
+    /// Whether the deadline has passed while the deployment waited for a program to read a value.
+    public boolean hasMissedRead() {
+        return info.getMissedRead();
     }
 
     /// Whether a client has restored the previous values. The state remains `COMPLETED`.

@@ -12,9 +12,13 @@ public final class RolloutViews {
     private RolloutViews() {}
 
     public static List<RolloutReport> list(Replica replica) {
+        return list(replica, Rights.ALL);
+    }
+
+    public static List<RolloutReport> list(Replica replica, Rights rights) {
         KeyHistory history = new KeyHistory(replica.history(), null, null, null);
         return replica.rollouts().list().stream()
-                .map(each -> new RolloutView(each, Rights.ALL, history)
+                .map(each -> new RolloutView(each, rights, history)
                         .report(replica.rollouts().steps(each.id())))
                 .toList();
     }

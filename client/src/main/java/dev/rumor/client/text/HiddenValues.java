@@ -15,9 +15,6 @@ public final class HiddenValues {
     public static final String VALUE = "(hidden)";
     public static final String DETAILS = "--hide-values hides the details";
 
-    /// Separates the quoted name of a gate from its output.
-    public static final String END_OF_GATE = "' failed: ";
-
     private final Predicate<String> keys;
     private final boolean hidesAny;
 
@@ -35,21 +32,21 @@ public final class HiddenValues {
         return keys.test(key);
     }
 
-    /// Shortens a message that ends with the failure of a gate, or with the refusal of a hidden value.
+    /// Shortens a message that ends with the refusal of a hidden value.
     public String filter(String message) {
-        if (!hidesAny) {
-            return message;
-        }
-        int gate = message.indexOf(END_OF_GATE);
-        String text = gate < 0 ? message : message.substring(0, gate) + END_OF_GATE + DETAILS;
-        return ValueRefusal.parse(text)
+        return ValueRefusal.parse(message)
                 .filter(refusal -> hides(refusal.key()))
                 .map(refusal ->
                         refusal.summary() + ": " + DETAILS + (refusal.isOfSyntax() ? ValueRefusal.SYNTAX_ADVICE : ""))
-                .orElse(text);
+                .orElse(message);
     }
 
-    /// In all nested objects, filters each `reason`, and replaces the value of a hidden `key` with `value_hidden`.
+    /// Chooses the reason of a rollout or of a host.
+    public String reason(String whole, String withoutOutput) {
+        return !hidesAny || whole.equals(withoutOutput) ? whole : withoutOutput + ": " + DETAILS;
+    }
+
+    /// In all nested objects, replaces the value of a hidden `key` with `value_hidden`.
     public JsonObject filter(JsonObject json) {
         if (!hidesAny) {
             return json;
@@ -61,18 +58,18 @@ public final class HiddenValues {
             if (isHidden && List.of("value", "value_base64").contains(field.name())) {
                 filtered.put("value_hidden", true);
             } else {
-                filtered.put(field.name(), filterField(field.name(), field.value()));
+                filtered.put(field.name(), filterField(field.value()));
             }
         }
         return filtered;
     }
 
-    private Object filterField(String name, Object value) {
+    private Object filterField(Object value) {
         if (value instanceof JsonObject json) {
             return filter(json);
         } else if (value instanceof Collection<?> items) {
-            return items.stream().map(each -> filterField(name, each)).toList();
+            return items.stream().map(this::filterField).toList();
         }
-        return name.equals("reason") && value instanceof String reason ? filter(reason) : value;
+        return value;
     }
 }

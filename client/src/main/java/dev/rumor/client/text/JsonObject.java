@@ -21,6 +21,12 @@ public final class JsonObject {
         return this;
     }
 
+    public JsonObject without(String name) {
+        JsonObject rest = new JsonObject();
+        fields().stream().filter(each -> !each.name().equals(name)).forEach(each -> rest.put(each.name(), each.value()));
+        return rest;
+    }
+
     List<Field> fields() {
         return fields;
     }

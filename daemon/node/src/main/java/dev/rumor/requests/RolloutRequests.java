@@ -221,13 +221,11 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         }));
     }
 
-    /// A refusal can quote the failure of a member.
+    /// A refusal can name the keys of the rollout.
     private static Preparation checked(Preparation prepared, RolloutView view) {
         if (prepared instanceof Preparation.Rejected refusal && refusal.kind() == Preparation.Rejected.Kind.INVALID) {
-            boolean isHidden = view.hidesKeys();
-            String reason = view.withoutOutput(refusal.reason());
             throw NodeException.conditionFailed(
-                    isHidden ? "the state of the rollout does not allow this request" : reason, null);
+                    view.hidesKeys() ? "the state of the rollout does not allow this request" : refusal.reason(), null);
         }
         return prepared;
     }

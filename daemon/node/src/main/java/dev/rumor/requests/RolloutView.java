@@ -42,10 +42,6 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
         return new RolloutEncoder(rollout, shown(), rights).report(steps);
     }
 
-    String withoutOutput(String reason) {
-        return new RolloutEncoder(rollout, shown(), rights).withoutOutput(reason);
-    }
-
     private List<KeyEntry> shown() {
         return rollout.values().stream()
                 .filter(this::mayGet)

@@ -42,7 +42,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         HiddenValues hidden = hidden(request);
         return ApiResponse.after(
                 filterFailure(hidden, rollouts.start(plan, author(request))),
-                report -> created(report, hidden.filter(RolloutJson.status(report))));
+                report -> created(report, RolloutJson.status(report, hidden)));
     }
 
     ApiResponse deploy(ApiRequest request) {
@@ -62,7 +62,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
     }
 
     private static ApiResponse deployed(DeployResult result, HiddenValues hidden) {
-        JsonObject json = hidden.filter(RolloutJson.result(result));
+        JsonObject json = RolloutJson.result(result, hidden);
         return result.isDryRun() || result.rollout().isEmpty()
                 ? ApiResponse.json(json)
                 : created(result.rollout().get(), json);
@@ -84,12 +84,12 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
 
     private static ApiResponse list(List<RolloutReport> all, Set<String> corrected, HiddenValues hidden) {
         Function<RolloutReport, JsonObject> summary = each -> corrected.contains(each.id())
-                ? RolloutJson.summary(each).put("corrected", true)
-                : RolloutJson.summary(each);
+                ? RolloutJson.summary(each, hidden).put("corrected", true)
+                : RolloutJson.summary(each, hidden);
         return ApiResponse.encoding(
                 all.stream().mapToLong(RolloutEndpoint::size).sum(),
-                () -> ApiResponse.json(JsonObject.array(
-                        all.stream().map(summary).map(hidden::filter).toList())));
+                () -> ApiResponse.json(
+                        JsonObject.array(all.stream().map(summary).toList())));
     }
 
     ApiResponse status(ApiRequest request) {
@@ -115,10 +115,10 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
 
     private static ApiResponse tagged(
             ApiRequest request, RolloutReport report, boolean hasValues, HiddenValues hidden) {
-        JsonObject json = hasValues ? RolloutJson.withValues(report) : RolloutJson.status(report);
-        String body = hidden.filter(json) + "\n";
+        JsonObject json = hasValues ? RolloutJson.withValues(report, hidden) : RolloutJson.status(report, hidden);
+        String body = json + "\n";
         // The passing of time is no change of the rollout.
-        String state = body.replaceFirst("\"remaining_ms\":[0-9]+", "");
+        String state = json.without("remaining_ms").toString();
         String tag = UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).toString();
         boolean isKnown = request.listHeader("if-none-match")
                 .filter(tags -> tags.contains(tag) || tags.equals("*"))
@@ -158,7 +158,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
 
     private static ApiResponse changed(HiddenValues hidden, CompletableFuture<RolloutReport> result) {
         return ApiResponse.after(
-                filterFailure(hidden, result), report -> ApiResponse.json(hidden.filter(RolloutJson.status(report))));
+                filterFailure(hidden, result), report -> ApiResponse.json(RolloutJson.status(report, hidden)));
     }
 
     private static HiddenValues hidden(ApiRequest request) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.json.RolloutJson;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.fuzz.FuzzTarget;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.requests.RolloutViews;
@@ -81,10 +82,13 @@ class RolloutFuzzTest {
 
     private static FuzzTarget notes() {
         BitSet bits = BitSet.valueOf(new byte[] {5});
-        RolloutNote healthy = new RolloutNote(Step.HEALTHY, "", List.of("job"), List.of(), bits, true, bits, true);
-        RolloutNote failed = RolloutNote.failed("job: exit code 1", List.of("job"), true);
-        var host = new HostProgress(new Origin("a", 1), 0, true, HostPhase.FAILED, "exit code 1", Role.USER);
-        byte[] end = RolloutEnd.of("promoted by ci", List.of(host), bits, bits, Map.of("a", List.of("job")))
+        RolloutNote healthy =
+                new RolloutNote(Step.HEALTHY, Reason.NONE, List.of("job"), List.of(), bits, true).withJobs(bits, true);
+        Reason failure = new Reason("job failed", "exit code 1");
+        RolloutNote failed = RolloutNote.failed(failure, List.of("job"), true);
+        var host = new HostProgress(new Origin("a", 1), 0, true, HostPhase.FAILED, failure, Role.USER);
+        Attributes by = Attributes.NONE.withAuthor(new Attributes.Author("ci", true));
+        byte[] end = RolloutEnd.of(Explanation.ofPromotion(by), List.of(host), bits, bits, Map.of("a", List.of("job")))
                 .withCoverage(List.of(Coverage.TESTED, Coverage.UNUSED))
                 .encode();
         return new FuzzTarget(12)
@@ -181,7 +185,7 @@ class RolloutFuzzTest {
     private static void list(Host host) {
         for (RolloutReport each : RolloutViews.list(host.replica)) {
             RolloutMapper.toProtobuf(each, true);
-            RolloutJson.withValues(each);
+            RolloutJson.withValues(each, HiddenValues.NONE);
         }
     }
 }

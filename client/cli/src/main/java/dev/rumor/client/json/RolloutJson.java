@@ -8,6 +8,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutAction;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.client.text.Utf8;
@@ -25,14 +26,14 @@ public final class RolloutJson {
     private RolloutJson() {}
 
     /// Contains neither values nor hosts.
-    public static JsonObject summary(RolloutReport report) {
+    public static JsonObject summary(RolloutReport report, HiddenValues hidden) {
         List<JsonObject> coverage = new TreeMap<>(report.coverage())
                 .entrySet().stream()
                         .map(each -> new JsonObject()
                                 .put("key", each.getKey())
                                 .put("state", each.getValue().label()))
                         .toList();
-        JsonObject json = plan(report)
+        JsonObject json = plan(report, hidden)
                 .put("succeeded", report.hasSucceeded())
                 .put("undone", report.isUndone())
                 .put("coverage", coverage)
@@ -52,11 +53,11 @@ public final class RolloutJson {
         return json;
     }
 
-    private static JsonObject plan(RolloutReport report) {
+    private static JsonObject plan(RolloutReport report, HiddenValues hidden) {
         JsonObject json = new JsonObject()
                 .put("id", report.id())
                 .put("state", report.state().label())
-                .put("reason", report.reason())
+                .put("reason", hidden.reason(report.reason(), report.reasonWithoutOutput()))
                 .put("author", report.author())
                 .put("author_verified", report.isAuthorVerified())
                 .put("message", report.message())
@@ -75,29 +76,29 @@ public final class RolloutJson {
                 .put("stages", stages);
     }
 
-    public static JsonObject status(RolloutReport report) {
-        return summary(report)
-                .put("hosts", report.hosts().stream().map(RolloutJson::host).toList());
+    public static JsonObject status(RolloutReport report, HiddenValues hidden) {
+        return summary(report, hidden)
+                .put("hosts", report.hosts().stream().map(host -> host(host, hidden)).toList());
     }
 
-    public static JsonObject withValues(RolloutReport report) {
-        return status(report)
+    public static JsonObject withValues(RolloutReport report, HiddenValues hidden) {
+        return status(report, hidden)
                 .put(
                         "changes",
-                        report.changes().stream().map(RolloutJson::change).toList());
+                        report.changes().stream().map(change -> hidden.filter(change(change))).toList());
     }
 
     /// Has no `rollout` if no value differs.
-    public static JsonObject result(DeployResult result) {
+    public static JsonObject result(DeployResult result, HiddenValues hidden) {
         JsonObject json = new JsonObject()
                 .put("dry_run", result.isDryRun())
                 .put("changed", result.changes().size())
                 .put("unchanged", result.unchanged())
                 .put(
                         "previous",
-                        result.previous().stream().map(JsonFormat::value).toList());
+                        result.previous().stream().map(JsonFormat::value).map(hidden::filter).toList());
         json.put("warnings", result.warnings());
-        result.rollout().ifPresent(report -> json.put("rollout", withValues(report)));
+        result.rollout().ifPresent(report -> json.put("rollout", withValues(report, hidden)));
         return json;
     }
 
@@ -124,13 +125,13 @@ public final class RolloutJson {
         return json;
     }
 
-    private static JsonObject host(RolloutReport.Host host) {
+    private static JsonObject host(RolloutReport.Host host, HiddenValues hidden) {
         boolean hasStoppedJob = host.role() == RolloutReport.Role.STOPPED;
         return new JsonObject()
                 .put("name", host.name())
                 .put("stage", host.stage() + 1)
                 .put("state", host.state().label())
-                .put("reason", host.reason())
+                .put("reason", hidden.reason(host.reason(), host.reasonWithoutOutput()))
                 .put("role", Labels.label(hasStoppedJob ? RolloutReport.Role.ABSENT : host.role()))
                 .put("has_stopped_job", hasStoppedJob);
     }

@@ -1,7 +1,5 @@
 package dev.rumor.wire.rollouts;
 
-import static dev.rumor.client.text.HiddenValues.END_OF_GATE;
-
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
@@ -12,6 +10,7 @@ import dev.rumor.proto.client.v2.RolloutInfo;
 import dev.rumor.proto.client.v2.RolloutSpec;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.rollout.ClientAction;
+import dev.rumor.state.rollout.Reason;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
@@ -24,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,7 +42,7 @@ public record RolloutEncoder(RolloutProgress rollout, List<KeyEntry> shown, Righ
         RolloutInfo.Builder info = RolloutInfo.newBuilder()
                 .setId(rollout.id())
                 .setState(Labels.label(rollout.phase()))
-                .setReason(hide(rollout.reason(), rollout.phase() != Phase.PAUSED))
+                .setMissedRead(rollout.hasMissedRead())
                 .setAdvancingMember(rollout.advancer())
                 .setStartedMs(first.wallMillis())
                 .setPlan(plan(hiddenKeys() > 0 ? "" : first.attributes().message()))
@@ -50,6 +50,7 @@ public record RolloutEncoder(RolloutProgress rollout, List<KeyEntry> shown, Righ
                 .setStage(rollout.stage())
                 .setHasGates(rollout.hosts().stream().anyMatch(HostProgress::hasGates))
                 .addAllServices(rollout.services());
+        put(visiblePart(rollout.reason(), rollout.phase() != Phase.PAUSED), info::setReason, info::setReasonWithoutOutput);
         first.attributes().author().ifPresent(by -> info.setAuthor(by.name()).setAuthorVerified(by.isVerified()));
         if (rollout.endedMillis() != 0) {
             info.setEndedMs(rollout.endedMillis());
@@ -106,14 +107,14 @@ public record RolloutEncoder(RolloutProgress rollout, List<KeyEntry> shown, Righ
 
     private RolloutInfo.Host host(HostProgress host) {
         boolean hasStoppedJob = host.role() == Role.STOPPED;
-        return RolloutInfo.Host.newBuilder()
+        RolloutInfo.Host.Builder message = RolloutInfo.Host.newBuilder()
                 .setName(host.origin().name())
                 .setStage(host.stage())
                 .setState(Labels.label(host.phase()))
-                .setReason(hide(host.reason(), host.phase() == HostPhase.FAILED))
                 .setRole(Labels.label(hasStoppedJob ? Role.ABSENT : host.role()))
-                .setHasStoppedJob(hasStoppedJob)
-                .build();
+                .setHasStoppedJob(hasStoppedJob);
+        put(visiblePart(host.reason(), host.phase() == HostPhase.FAILED), message::setReason, message::setReasonWithoutOutput);
+        return message.build();
     }
 
     private static Optional<RolloutInfo.Action> action(KeyEntry step) {
@@ -146,15 +147,20 @@ public record RolloutEncoder(RolloutProgress rollout, List<KeyEntry> shown, Righ
                 .setRemainingMs(outlook.remaining().toMillis());
     }
 
-    private String hide(String reason, boolean canQuoteKeys) {
-        return canQuoteKeys && hiddenKeys() > 0 && !reason.isEmpty() ? HIDDEN : withoutOutput(reason);
+    /// The output of a gate can quote any key that its program reads, also one outside this rollout.
+    private Reason visiblePart(Reason reason, boolean canNameKeys) {
+        if (canNameKeys && hiddenKeys() > 0 && !reason.isEmpty()) {
+            return Reason.of(HIDDEN);
+        }
+        return reason.output().isEmpty() || rights.allows(Rights.Action.GET, "")
+                ? reason
+                : new Reason(reason.summary(), "the details need the right 'get *'");
     }
 
-    /// The output of a gate can quote any key that its program reads, also one outside this rollout.
-    public String withoutOutput(String reason) {
-        int end = reason.indexOf(END_OF_GATE);
-        return end < 0 || rights.allows(Rights.Action.GET, "")
-                ? reason
-                : reason.substring(0, end) + END_OF_GATE + "the details need the right 'get *'";
+    private static void put(Reason reason, Consumer<String> text, Consumer<String> withoutOutput) {
+        text.accept(reason.text());
+        if (!reason.output().isEmpty()) {
+            withoutOutput.accept(reason.summary());
+        }
     }
 }

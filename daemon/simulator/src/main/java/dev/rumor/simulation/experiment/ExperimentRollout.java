@@ -137,7 +137,7 @@ public final class ExperimentRollout implements SimulationObserver {
                 .findFirst();
         return new Result(
                 status.map(RolloutProgress::phase).orElse(Phase.FAILED).name().toLowerCase(Locale.ROOT),
-                status.map(RolloutProgress::reason).orElse("no running node has stored the rollout"),
+                status.map(each -> each.reason().text()).orElse("no running node has stored the rollout"),
                 simulation.now() - startedAt,
                 staged.cardinality(),
                 Arrays.stream(messages).average().orElse(0),

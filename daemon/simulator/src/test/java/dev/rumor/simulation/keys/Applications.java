@@ -11,7 +11,6 @@ import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost.Checks;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
-import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.state.usage.Use;
@@ -124,7 +123,7 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
                 .filter(each -> IntStream.range(0, each.values().size())
                         .anyMatch(k -> each.coverage().get(k) != Coverage.UNCHANGED
                                 && keys.contains(each.values().get(k).key())))
-                .map(RolloutProgress::reason)
+                .map(each -> each.reason().text())
                 .toList();
         rollouts.put(
                 id,

@@ -149,7 +149,7 @@ final class Operator implements SimulationObserver {
         return host.replica()
                 .rollouts()
                 .status(id())
-                .map(each -> each.phase() + " (" + each.reason() + "), " + each.outlook() + ", " + each.hosts())
+                .map(each -> each.phase() + " (" + each.reason().text() + "), " + each.outlook() + ", " + each.hosts())
                 .orElse("unknown");
     }
 }

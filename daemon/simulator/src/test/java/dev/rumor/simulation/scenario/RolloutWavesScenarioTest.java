@@ -102,7 +102,7 @@ class RolloutWavesScenarioTest {
         }
         fleet.awaitEnd();
         if (!crashes) {
-            assertThat(end().phase()).as(end().reason()).isEqualTo(Phase.COMPLETED);
+            assertThat(end().phase()).as(end().reason().text()).isEqualTo(Phase.COMPLETED);
             assertThat(end().coverage()).containsExactly(Coverage.TESTED, Coverage.TESTED, Coverage.UNUSED);
         }
     }

@@ -2,7 +2,6 @@ package dev.rumor.state.rollout;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// What the rollouts ask about the reloads and the turns of jobs. The defaults describe a cluster without jobs.
@@ -10,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 public interface JobRestarts {
     JobRestarts NONE = new JobRestarts() {};
 
-    /// How far a job that takes turns is with the staged values. A member that is soaking reports the text as its
-    /// reason, so the texts are part of the format.
+    /// How far a job that takes turns is with the staged values. The order is part of the format, and
+    /// so are the texts, because release 0.7 reads and writes only them.
     enum Progress {
         NONE(""),
         WAITING("waiting for its turn"),
@@ -23,13 +22,6 @@ public interface JobRestarts {
 
         Progress(String text) {
             this.text = text;
-        }
-
-        static Progress of(RolloutNote note) {
-            return Stream.of(values())
-                    .filter(each -> note.step() == RolloutNote.Step.SOAKING && each.text.equals(note.reason()))
-                    .findAny()
-                    .orElse(NONE);
         }
 
         boolean isOpen() {

@@ -20,16 +20,17 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param phases the ordinal of a [HostPhase] for each target
 /// @param failures the reasons of the first failed members, by name
-/// @param roles the ordinal of a [Role] for each target. Release 0.3 writes neither this nor the following fields
+/// @param roles the ordinal of a [Role] for each target. An end that release 0.3 has stored lacks this and the
+///     following fields
 /// @param tested the bits of the [UserGroups] that have tested the values
 /// @param received the positions of the failed targets on which a program had received a value
 /// @param failedGates the names of the gates of the first failed members
-/// @param coverage the ordinal of a [Coverage] for each item, since release 0.6; empty if the jobs needed all keys
+/// @param coverage the ordinal of a [Coverage] for each item; empty if the jobs needed all keys
 @NullMarked
 public record RolloutEnd(
-        String reason,
+        Explanation explanation,
         byte[] phases,
-        SortedMap<String, String> failures,
+        SortedMap<String, Reason> failures,
         byte[] roles,
         BitSet tested,
         BitSet received,
@@ -62,14 +63,14 @@ public record RolloutEnd(
     }
 
     public static RolloutEnd of(String reason, List<HostProgress> hosts) {
-        return of(reason, hosts, new BitSet(), new BitSet(), Collections.emptyMap());
+        return of(Explanation.of(reason), hosts, new BitSet(), new BitSet(), Collections.emptyMap());
     }
 
     static RolloutEnd of(
-            String reason, List<HostProgress> hosts, BitSet tested, BitSet received, Map<String, List<String>> gates) {
+            Explanation explanation, List<HostProgress> hosts, BitSet tested, BitSet received, Map<String, List<String>> gates) {
         byte[] phases = new byte[hosts.size()];
         byte[] roles = new byte[hosts.size()];
-        SortedMap<String, String> failures = new TreeMap<>();
+        SortedMap<String, Reason> failures = new TreeMap<>();
         for (int k = 0; k < phases.length; k++) {
             HostProgress host = hosts.get(k);
             phases[k] = (byte) host.phase().ordinal();
@@ -80,7 +81,7 @@ public record RolloutEnd(
         }
         SortedMap<String, List<String>> failedGates = new TreeMap<>(gates);
         failedGates.keySet().retainAll(failures.keySet());
-        return new RolloutEnd(reason, phases, failures, roles, tested, received, failedGates, new byte[0]);
+        return new RolloutEnd(explanation, phases, failures, roles, tested, received, failedGates, new byte[0]);
     }
 
     RolloutEnd withCoverage(List<Coverage> ofItems) {
@@ -88,11 +89,7 @@ public record RolloutEnd(
         for (int k = 0; k < ordinals.length; k++) {
             ordinals[k] = (byte) ofItems.get(k).ordinal();
         }
-        return withCoverage(ordinals);
-    }
-
-    private RolloutEnd withCoverage(byte[] ordinals) {
-        return new RolloutEnd(reason, phases, failures, roles, tested, received, failedGates, ordinals);
+        return new RolloutEnd(explanation, phases, failures, roles, tested, received, failedGates, ordinals);
     }
 
     Coverage coverage(int item, Coverage planned) {
@@ -112,53 +109,56 @@ public record RolloutEnd(
         return ordinal >= 0 && ordinal < all.length ? all[ordinal] : otherwise;
     }
 
+    /// A reader ignores the fields that it does not know, and stored ends can lack the later ones.
     public byte[] encode() {
-        Encoder encoder = new Encoder().text(reason).bytes(phases).number(failures.size());
-        failures.forEach((name, failure) -> encoder.text(name).text(failure));
+        Encoder encoder = new Encoder().text(explanation.reason().text()).bytes(phases).number(failures.size());
+        failures.forEach((name, failure) -> encoder.text(name).text(failure.text()));
         encoder.bytes(roles)
                 .bytes(tested.toByteArray())
                 .bytes(received.toByteArray())
                 .number(failedGates.size());
         failedGates.forEach((name, gates) -> encoder.text(name).list(gates, encoder::text));
-        return (coverage.length == 0 ? encoder : encoder.bytes(coverage)).toBytes();
+        if (!explanation.isOnlySummary() || failures.values().stream().anyMatch(each -> !each.output().isEmpty())) {
+            explanation.encodeFields(encoder.bytes(coverage));
+            failures.values().forEach(each -> each.encodeDivision(encoder));
+        } else if (coverage.length > 0) {
+            encoder.bytes(coverage);
+        }
+        return encoder.toBytes();
     }
 
     /// The key alone ends the rollout, so an invalid value only lacks the details.
     public static RolloutEnd decode(byte[] bytes) {
         try {
-            Decoder decoder = new Decoder(bytes).limitTexts();
-            String reason = decoder.text();
-            byte[] phases = decoder.bytes();
-            SortedMap<String, String> failures = new TreeMap<>();
-            for (long count = decoder.number(); count > 0; count--) {
-                failures.put(decoder.text(), decoder.text());
-            }
-            if (!decoder.hasMore()) {
-                return new RolloutEnd(
-                        reason,
-                        phases,
-                        failures,
-                        new byte[0],
-                        new BitSet(),
-                        new BitSet(),
-                        new TreeMap<>(),
-                        new byte[0]);
-            }
-            RolloutEnd end = new RolloutEnd(
-                    reason,
-                    phases,
-                    failures,
-                    decoder.bytes(),
-                    BitSet.valueOf(decoder.bytes()),
-                    BitSet.valueOf(decoder.bytes()),
-                    new TreeMap<>(),
-                    new byte[0]);
-            for (long count = decoder.number(); count > 0; count--) {
-                end.failedGates.put(decoder.text(), decoder.list(decoder.number(), decoder::text));
-            }
-            return decoder.hasMore() ? end.withCoverage(decoder.bytes()) : end;
+            return decode(new Decoder(bytes).limitTexts());
         } catch (InvalidStateException e) {
             return of("cannot decode the reason: " + e.getMessage(), List.of());
         }
+    }
+
+    private static RolloutEnd decode(Decoder decoder) throws InvalidStateException {
+        String text = decoder.text();
+        byte[] phases = decoder.bytes();
+        SortedMap<String, String> texts = new TreeMap<>();
+        for (long count = decoder.number(); count > 0; count--) {
+            texts.put(decoder.text(), decoder.text());
+        }
+        boolean hasRoles = decoder.hasMore();
+        byte[] roles = hasRoles ? decoder.bytes() : new byte[0];
+        BitSet tested = hasRoles ? BitSet.valueOf(decoder.bytes()) : new BitSet();
+        BitSet received = hasRoles ? BitSet.valueOf(decoder.bytes()) : new BitSet();
+        SortedMap<String, List<String>> failedGates = new TreeMap<>();
+        for (long count = hasRoles ? decoder.number() : 0; count > 0; count--) {
+            failedGates.put(decoder.text(), decoder.list(decoder.number(), decoder::text));
+        }
+        byte[] coverage = decoder.hasMore() ? decoder.bytes() : new byte[0];
+        boolean hasFields = decoder.hasMore();
+        Explanation explanation = hasFields ? Explanation.decodeFields(text, decoder) : StoredSentences.explanation(text);
+        SortedMap<String, Reason> failures = new TreeMap<>();
+        for (Map.Entry<String, String> each : texts.entrySet()) {
+            String failure = each.getValue();
+            failures.put(each.getKey(), hasFields ? Reason.decodeDivision(failure, decoder) : StoredSentences.reason(failure));
+        }
+        return new RolloutEnd(explanation, phases, failures, roles, tested, received, failedGates, coverage);
     }
 }

@@ -336,7 +336,7 @@ public final class RolloutEngine {
     /// @param by the author and the message of the request
     public Preparation abort(String id, Attributes by) {
         return ifRunning(id, rollout -> {
-            Draft end = writer.tally(rollout).end(RolloutEnd.Cause.ABORTED, ClientAction.reasonOfAbort(by));
+            Draft end = writer.tally(rollout).end(RolloutEnd.Cause.ABORTED, Explanation.ofAbort(by));
             return records.prepare(List.of(end), by);
         });
     }
@@ -356,11 +356,11 @@ public final class RolloutEngine {
         return ifRunning(id, rollout -> {
             RolloutTally tally = writer.tally(rollout);
             if (!tally.failure().isEmpty()) {
-                return invalid("the rollout " + id + " has failed on " + tally.failure());
+                return invalid("the rollout " + id + " has failed on " + tally.failure().summary());
             } else if (writer.isEnding(rollout) || !rollout.hasAllBases()) {
                 return invalid("this node has not applied all changes of the rollout " + id + " yet; try again");
             }
-            return records.prepare(tally.finalWrite(ClientAction.reasonOfPromotion(by)), rollout.entry.attributes());
+            return records.prepare(tally.finalWrite(Explanation.ofPromotion(by)), rollout.entry.attributes());
         });
     }
 

@@ -270,9 +270,12 @@ final class RolloutGates {
                                 .collect(Collectors.joining("; "))));
     }
 
+    /// Members and commands of release 0.7 find the output by the words before it.
     private RolloutNote failed(List<String> names, String detail) {
         return RolloutNote.failed(
-                names.stream().findFirst().orElse("the retry") + " failed" + (detail.isEmpty() ? "" : ": " + detail),
+                names.isEmpty()
+                        ? Reason.of("the retry failed: " + detail)
+                        : new Reason(names.getFirst() + " failed", detail),
                 names.stream().limit(MAX_FAILED).toList(),
                 !received.isEmpty() || counted.stream().anyMatch(Gate::isCommand));
     }
@@ -342,7 +345,12 @@ final class RolloutGates {
                     target.failedGates(), "these values have failed before, and no program has tested them again");
         }
         return withJobs(new RolloutNote(
-                Step.HEALTHY, tested.isEmpty() ? whyUntested() : "", note.gates(), List.of(), tested, false));
+                Step.HEALTHY,
+                Reason.of(tested.isEmpty() ? whyUntested() : ""),
+                note.gates(),
+                List.of(),
+                tested,
+                false));
     }
 
     private String whyUntested() {

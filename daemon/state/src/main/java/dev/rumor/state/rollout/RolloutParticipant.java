@@ -277,11 +277,11 @@ final class RolloutParticipant {
         }
         soak.followReload(context.nanos(), local.restarts().reloadAgeNanos() == 0);
         Progress now = note.step() == Step.SOAKING ? RolloutGates.progressOfRestarts(rollout, local) : Progress.NONE;
-        if (now.isOpen() || Progress.of(note).isOpen()) {
+        if (now.isOpen() || note.restart().isOpen()) {
             soak.restart(context.nanos());
-            put(rollout.id, note.withReason((now.isOpen() ? now : Progress.RESTARTED).text));
-        } else if (Progress.of(note) == Progress.RESTARTED && soak.isLate(context.nanos())) {
-            put(rollout.id, note.withReason("")); // the others now count this member as silent
+            put(rollout.id, note.withRestart(now.isOpen() ? now : Progress.RESTARTED));
+        } else if (note.restart() == Progress.RESTARTED && soak.isLate(context.nanos())) {
+            put(rollout.id, note.withRestart(Progress.NONE)); // the others now count this member as silent
         }
     }
 
@@ -293,7 +293,7 @@ final class RolloutParticipant {
         put(rollout.id, note);
         if (note.hasLeft()) {
             context.warn("this member has left the rollout " + rollout.id + " and shows the stable values: "
-                    + note.reason().replaceAll("[\\p{Cc}\\p{Cf}]", " "));
+                    + note.reason().text().replaceAll("[\\p{Cc}\\p{Cf}]", " "));
         }
     }
 
@@ -333,13 +333,13 @@ final class RolloutParticipant {
             if (note != null
                     && (note.step() != Step.SOAKING
                             || !note.unneeded().isEmpty()
-                            || Progress.of(note) != Progress.NONE
+                            || note.restart() != Progress.NONE
                             || each.report(own) != null)) {
                 RolloutNote published = each.report(own);
                 reports.put(each.id, note.asReport());
                 isNew |= published == null
                         || published.step() != note.step()
-                        || Progress.of(published) != Progress.of(note)
+                        || published.restart() != note.restart()
                         || !published.hasResultsOf(note)
                         || !published.failing().equals(note.failing());
             }

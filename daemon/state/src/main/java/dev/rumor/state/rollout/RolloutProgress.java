@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A rollout as one member sees it.
 ///
 /// @param reason why the rollout is paused or has ended; can be empty
+/// @param hasMissedRead see [Explanation]
 /// @param values an entry for each requested key, with the author, the message and the time of the start
 /// @param stage the index of the last stage that has begun
 /// @param hosts the selected members, in the order of their stages
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 public record RolloutProgress(
         String id,
         Phase phase,
-        String reason,
+        Reason reason,
+        boolean hasMissedRead,
         List<KeyEntry> values,
         List<String> stages,
         int stage,
@@ -109,5 +111,5 @@ public record RolloutProgress(
     /// @param stage the index of the first stage that selects the member
     /// @param hasGates as known at the start
     /// @param reason why the member has failed or is not awaited, or that it became healthy without a test
-    public record HostProgress(Origin origin, int stage, boolean hasGates, HostPhase phase, String reason, Role role) {}
+    public record HostProgress(Origin origin, int stage, boolean hasGates, HostPhase phase, Reason reason, Role role) {}
 }

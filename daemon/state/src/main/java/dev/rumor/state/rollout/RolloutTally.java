@@ -94,7 +94,7 @@ final class RolloutTally {
     private void count(Target target, Role role, @Nullable RolloutNote report) {
         String name = target.origin().name();
         HostPhase phase = end == null ? phase(target, role, report) : end.phase(hosts.size());
-        String reason = end == null ? remark(role) : end.failures().getOrDefault(name, remark(role));
+        Reason reason = end == null ? remark(role) : end.failures().getOrDefault(name, remark(role));
         if (report != null
                 && (report.step() == Step.GATE_FAILED || report.step() == Step.WITHDRAWN && role.isRequired())) {
             phase = HostPhase.FAILED;
@@ -107,8 +107,8 @@ final class RolloutTally {
                 tested.or(report.tested());
             }
         } else if (report != null && phase == HostPhase.SOAKING && end == null) {
-            reason = Progress.of(report).text;
-            restarts.computeIfAbsent(Progress.of(report), any -> new ArrayList<>())
+            reason = Reason.of(report.restart().text);
+            restarts.computeIfAbsent(report.restart(), any -> new ArrayList<>())
                     .add(name);
         }
         jobs.add(phase == HostPhase.HEALTHY || phase == HostPhase.SOAKING ? report : null);
@@ -128,18 +128,18 @@ final class RolloutTally {
         }
         // The soak time of a member whose job takes turns begins later.
         boolean takesTurns =
-                report != null && Progress.of(report) != Progress.NONE && rollout.isReporter(target.origin());
+                report != null && report.restart() != Progress.NONE && rollout.isReporter(target.origin());
         return isLate() && !takesTurns ? HostPhase.SILENT : HostPhase.SOAKING;
     }
 
-    private static String remark(Role role) {
-        return switch (role) {
+    private static Reason remark(Role role) {
+        return Reason.of(switch (role) {
             case MEMBER, USER, UNKNOWN -> "";
             case ABSENT -> "not awaited, because it was absent at the start";
             case MAINTENANCE -> "not awaited, because it was in maintenance";
             case LEFT -> "not awaited, because it has left the cluster";
             case STOPPED -> "not awaited, because one of its jobs has stopped";
-        };
+        });
     }
 
     private boolean isLate() {
@@ -168,11 +168,11 @@ final class RolloutTally {
     // --- decisions
 
     /// Names the first failed member and its reason; empty if no member has failed.
-    String failure() {
+    Reason failure() {
         return hosts(HostPhase.FAILED).stream()
-                .map(each -> each.origin().name() + ": " + each.reason())
+                .map(each -> each.reason().ofMember(each.origin().name()))
                 .findFirst()
-                .orElse("");
+                .orElse(Reason.NONE);
     }
 
     /// The position of a member of a later stage that has to replace a canary which no longer takes part.
@@ -281,8 +281,17 @@ final class RolloutTally {
                 : rollout.wave(stage, wave, tested);
     }
 
-    Draft end(RolloutEnd.Cause cause, String reason) {
-        RolloutEnd entry = RolloutEnd.of(reason, withStoppedJobs(), tested, received, failedGates);
+    Draft end(RolloutEnd.Cause cause, String summary) {
+        return end(cause, Explanation.of(summary));
+    }
+
+    Draft expiry() {
+        Reason reason = Reason.of("the deadline has passed while waiting for " + waitingFor());
+        return end(RolloutEnd.Cause.EXPIRED, new Explanation(reason, Optional.empty(), awaited() == Awaited.READ));
+    }
+
+    Draft end(RolloutEnd.Cause cause, Explanation explanation) {
+        RolloutEnd entry = RolloutEnd.of(explanation, withStoppedJobs(), tested, received, failedGates);
         return Draft.put(
                 RolloutKeys.end(rollout.id, cause),
                 (jobs.unneededSomewhere().isEmpty() ? entry : entry.withCoverage(coverage())).encode());
@@ -307,8 +316,8 @@ final class RolloutTally {
     }
 
     /// The changes of the record that makes the values stable.
-    List<Draft> finalWrite(String reason) {
-        List<Draft> drafts = new ArrayList<>(List.of(end(RolloutEnd.Cause.COMPLETED, reason)));
+    List<Draft> finalWrite(Explanation explanation) {
+        List<Draft> drafts = new ArrayList<>(List.of(end(RolloutEnd.Cause.COMPLETED, explanation)));
         for (Item item : definition.changedItems()) {
             Attributes attributes = item.attributes().withRank(rollout.finalRank(item));
             drafts.add(new Draft(item.key(), item.value(), Lifetime.PERMANENT, null, attributes));
@@ -321,12 +330,12 @@ final class RolloutTally {
     RolloutProgress progress() {
         RolloutEnd.Cause cause = rollout.cause();
         if (cause != null) {
-            return progress(cause.phase, end == null ? "" : end.reason());
+            return progress(cause.phase, end == null ? Explanation.NONE : end.explanation());
         } else if (!rollout.isRunning()) {
-            return progress(Phase.SUPERSEDED, rollout.whySuperseded());
+            return progress(Phase.SUPERSEDED, Explanation.of(rollout.whySuperseded()));
         }
         String pause = whyPaused();
-        return progress(pause.isEmpty() ? Phase.RUNNING : Phase.PAUSED, pause);
+        return progress(pause.isEmpty() ? Phase.RUNNING : Phase.PAUSED, Explanation.of(pause));
     }
 
     private boolean isAdvancerAbsent() {
@@ -346,35 +355,62 @@ final class RolloutTally {
         return failure().isEmpty() && isTooSilent() ? "no report from " + names(required(HostPhase.SILENT)) : "";
     }
 
+    private enum Awaited {
+        ADVANCER,
+        REPORT,
+        RESTART,
+        TEST,
+        SOAK,
+        READ,
+        NEXT_STEP
+    }
+
+    private Awaited awaited() {
+        if (isAdvancerAbsent()) {
+            return Awaited.ADVANCER;
+        } else if (isTooSilent()) {
+            return Awaited.REPORT;
+        } else if (restarts.containsKey(Progress.RESTARTING) || restarts.containsKey(Progress.WAITING)) {
+            return Awaited.RESTART;
+        } else if (rollout.isInWaves() && !jobs.searching(tested).isEmpty()) {
+            return Awaited.TEST;
+        } else if (!hosts(HostPhase.SOAKING).isEmpty()) {
+            return Awaited.SOAK;
+        }
+        return awaitedKeys().isEmpty() ? Awaited.NEXT_STEP : Awaited.READ;
+    }
+
     /// See [Outlook#waitingFor].
     String waitingFor() {
-        List<HostProgress> soaking = hosts(HostPhase.SOAKING);
-        if (isAdvancerAbsent()) {
-            return "the advancing member " + rollout.advancer();
-        } else if (isTooSilent()) {
-            return "a report from " + names(required(HostPhase.SILENT));
-        } else if (restarts.containsKey(Progress.RESTARTING) || restarts.containsKey(Progress.WAITING)) {
-            return describeRestarts();
-        } else if (rollout.isInWaves() && !jobs.searching(tested).isEmpty()) {
-            List<String> keys = IntStream.range(0, rollout.keys.size())
-                    .filter(jobs.sought(tested)::canTest)
-                    .mapToObj(rollout.keys::get)
-                    .toList();
-            return "a test of " + abridge(keys) + " on " + names(jobs.searching(tested))
-                    + ", because no earlier host has needed the value";
-        } else if (!soaking.isEmpty()) {
-            return "the soak time and the gates of " + names(soaking);
-        } else if (!awaitedKeys().isEmpty()) {
-            UserGroups untested = untestedGroups();
-            List<HostProgress> readers = IntStream.range(0, hosts.size())
-                    .filter(k -> isSelected(hosts.get(k))
-                            && definition.targets().get(k).groups().intersects(untested))
-                    .mapToObj(hosts::get)
-                    .toList();
-            return "a read of " + abridge(awaitedKeys()) + " on " + names(readers)
-                    + ", and then a passing gate (restart a program that reads only at its start)";
-        }
-        return awaitsApproval() ? "an approval" : "the next step of " + rollout.advancer();
+        return switch (awaited()) {
+            case ADVANCER -> "the advancing member " + rollout.advancer();
+            case REPORT -> "a report from " + names(required(HostPhase.SILENT));
+            case RESTART -> describeRestarts();
+            case TEST -> describeTest();
+            case SOAK -> "the soak time and the gates of " + names(hosts(HostPhase.SOAKING));
+            case READ -> describeRead();
+            case NEXT_STEP -> awaitsApproval() ? "an approval" : "the next step of " + rollout.advancer();
+        };
+    }
+
+    private String describeTest() {
+        List<String> keys = IntStream.range(0, rollout.keys.size())
+                .filter(jobs.sought(tested)::canTest)
+                .mapToObj(rollout.keys::get)
+                .toList();
+        return "a test of " + abridge(keys) + " on " + names(jobs.searching(tested))
+                + ", because no earlier host has needed the value";
+    }
+
+    private String describeRead() {
+        UserGroups untested = untestedGroups();
+        List<HostProgress> readers = IntStream.range(0, hosts.size())
+                .filter(k -> isSelected(hosts.get(k))
+                        && definition.targets().get(k).groups().intersects(untested))
+                .mapToObj(hosts::get)
+                .toList();
+        return "a read of " + abridge(awaitedKeys()) + " on " + names(readers)
+                + ", and then a passing gate (restart a program that reads only at its start)";
     }
 
     private String describeRestarts() {
@@ -405,12 +441,13 @@ final class RolloutTally {
         return NameList.first(MAX_NAMES, names);
     }
 
-    private RolloutProgress progress(Phase phase, String reason) {
+    private RolloutProgress progress(Phase phase, Explanation explanation) {
         KeyEntry endEntry = rollout.endEntry();
         return new RolloutProgress(
                 rollout.id,
                 phase,
-                reason,
+                explanation.reason(),
+                explanation.hasMissedRead(),
                 rollout.requestedValues(),
                 definition.stages(),
                 rollout.stage(),

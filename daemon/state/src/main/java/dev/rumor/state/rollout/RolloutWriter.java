@@ -109,7 +109,7 @@ final class RolloutWriter {
                 write(undo, Attributes.NONE);
             }
         } else if (note != null && note.step() == RolloutNote.Step.GATE_FAILED) {
-            write(tally(rollout).end(RolloutEnd.Cause.FAILED, own.name() + ": " + note.reason()));
+            write(tally(rollout).end(RolloutEnd.Cause.FAILED, Explanation.of(note.reason().ofMember(own.name()))));
         } else if (conflicts.containsKey(rollout.id)
                 || cause == RolloutEnd.Cause.COMPLETED && rollout.hasLostToEarlierWrite(index.all())) {
             if (isAdvancer || own.equals(conflicts.get(rollout.id)) || hasTurn(rollout.id, own)) {
@@ -124,9 +124,7 @@ final class RolloutWriter {
         } else if (rollout.isRunning()) {
             boolean isOverdue = rollout.isOverdue(own, context.nanos(), context.wallMillis());
             if (isOverdue && (isAdvancer || hasTurn(rollout.id, own))) {
-                RolloutTally tally = tally(rollout);
-                write(tally.end(
-                        RolloutEnd.Cause.EXPIRED, "the deadline has passed while waiting for " + tally.waitingFor()));
+                write(tally(rollout).expiry());
             } else if (isAdvancer) {
                 advance(rollout);
             }
@@ -138,7 +136,7 @@ final class RolloutWriter {
     private void advance(Rollout rollout) {
         RolloutTally tally = tally(rollout);
         if (!tally.failure().isEmpty()) {
-            write(tally.end(RolloutEnd.Cause.FAILED, tally.failure()));
+            write(tally.end(RolloutEnd.Cause.FAILED, Explanation.of(tally.failure())));
         } else if (rollout.hasAllBases() && context.status().isCaughtUp()) {
             tally.substitute().ifPresent(position -> write(rollout.substitution(position)));
             if (tally.isWaveComplete()) {
@@ -155,7 +153,7 @@ final class RolloutWriter {
         } else if (!tally.untestedKeys().isEmpty()) {
             write(tally.end(RolloutEnd.Cause.FAILED, tally.whyUntested()));
         } else {
-            String problem = write(tally.finalWrite(""), rollout.entry.attributes());
+            String problem = write(tally.finalWrite(Explanation.NONE), rollout.entry.attributes());
             if (!problem.isEmpty()) {
                 write(tally.end(RolloutEnd.Cause.FAILED, "cannot write the stable values: " + problem));
             }

@@ -99,8 +99,8 @@ class RolloutEngineTest {
         start("tag:b,2");
         assertThat(status(canary).hosts())
                 .containsExactly(
-                        new HostProgress(second.origin, 0, false, HostPhase.SOAKING, "", Role.MEMBER),
-                        new HostProgress(third.origin, 1, true, HostPhase.WAITING, "", Role.MEMBER));
+                        new HostProgress(second.origin, 0, false, HostPhase.SOAKING, Reason.NONE, Role.MEMBER),
+                        new HostProgress(third.origin, 1, true, HostPhase.WAITING, Reason.NONE, Role.MEMBER));
     }
 
     @Test
@@ -113,7 +113,7 @@ class RolloutEngineTest {
         canary.restart();
         cluster.run(20);
         assertEnded(Phase.FAILED, "old");
-        assertThat(status(starter).reason()).isEqualTo("a: check web failed: 500");
+        assertThat(status(starter).reason().text()).isEqualTo("a: check web failed: 500");
         assertThat(canary.seen).containsExactly("old", "new", "old");
         assertThat(second.seen).containsExactly("old");
     }
@@ -160,7 +160,7 @@ class RolloutEngineTest {
         canary.isDiskHanging = true;
         start("1,all");
         cluster.run(40);
-        assertThat(status(starter).reason()).isEqualTo("no report from a");
+        assertThat(status(starter).reason().text()).isEqualTo("no report from a");
         assertThat(canary.seen).containsExactly("old");
         assertThat(canary.commits).hasSize(1);
         canary.isDiskHanging = false;
@@ -192,7 +192,7 @@ class RolloutEngineTest {
         canary.crash();
         cluster.run(20);
         assertEnded(Phase.FAILED, "old");
-        assertThat(status(starter).reason()).contains("after a crash");
+        assertThat(status(starter).reason().text()).contains("after a crash");
         assertThat(canary.seen).containsExactly("old", "new", "old");
     }
 
@@ -203,7 +203,7 @@ class RolloutEngineTest {
         start("all");
         cluster.run(7);
         assertThat(status(starter).hosts())
-                .filteredOn(each -> each.reason().equals("no gate has tested the values"))
+                .filteredOn(each -> each.reason().text().equals("no gate has tested the values"))
                 .extracting(each -> each.origin().name())
                 .containsExactly("a", "c", "d");
         assertEnded(Phase.COMPLETED, "new");
@@ -217,7 +217,7 @@ class RolloutEngineTest {
         cluster.run(20);
         canary.gates.clear();
         cluster.run(20);
-        assertThat(status(starter).reason()).isEqualTo("no report from a");
+        assertThat(status(starter).reason().text()).isEqualTo("no report from a");
         canary.check(Verdict.PASSING);
         cluster.run(10);
         assertEnded(Phase.COMPLETED, "new");
@@ -240,7 +240,7 @@ class RolloutEngineTest {
         assertThat(cluster.values("k")).containsOnly("old");
         cluster.heal();
         assertEnded(Phase.FAILED, "old");
-        assertThat(status(starter).reason()).contains("lost contact");
+        assertThat(status(starter).reason().text()).contains("lost contact");
     }
 
     @Test
@@ -307,7 +307,7 @@ class RolloutEngineTest {
         cluster.cut(starter);
         cluster.detect();
         cluster.run(10);
-        assertThat(status(third).reason()).contains("d is absent");
+        assertThat(status(third).reason().text()).contains("d is absent");
         third.submit(third.engine().resume("r", -1));
         cluster.run(10);
         assertThat(status(third).phase()).isEqualTo(Phase.COMPLETED);
@@ -391,7 +391,7 @@ class RolloutEngineTest {
         assertThat(cluster.values("k")).containsOnly("old");
         for (Host each : List.of(canary, second)) {
             assertThat(status(each).phase()).isEqualTo(Phase.SUPERSEDED);
-            assertThat(status(each).reason()).contains("undone");
+            assertThat(status(each).reason().text()).contains("undone");
         }
     }
 
@@ -400,7 +400,7 @@ class RolloutEngineTest {
         spreadUndoWithoutAbort();
         cluster.heal();
         assertEnded(Phase.ABORTED, "old");
-        assertThat(status(canary).reason()).isEqualTo("aborted by ops: why");
+        assertThat(status(canary).reason().text()).isEqualTo("aborted by ops: why");
     }
 
     @Test

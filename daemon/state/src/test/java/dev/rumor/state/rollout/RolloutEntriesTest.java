@@ -65,7 +65,7 @@ class RolloutEntriesTest {
     @Test
     void no_entry_can_fill_the_heap() throws InvalidStateException {
         List<String> names = Collections.nCopies(300_000, "");
-        byte[] notes = RolloutNote.encode(new TreeMap<>(Map.of(ID, RolloutNote.failed("", names, false))));
+        byte[] notes = RolloutNote.encode(new TreeMap<>(Map.of(ID, RolloutNote.failed(Reason.NONE, names, false))));
         RolloutEnd end = RolloutEnd.of("reason", List.of());
         end.failedGates().put("target", names);
         RolloutDefinition plan = start().definition;
@@ -75,7 +75,7 @@ class RolloutEntriesTest {
 
         String tooMany = "the data has more than 262144 keys and names";
         assertThatThrownBy(() -> RolloutNote.decode(notes)).hasMessage(tooMany);
-        assertThat(RolloutEnd.decode(end.encode()).reason()).endsWith(tooMany);
+        assertThat(RolloutEnd.decode(end.encode()).explanation().reason().text()).endsWith(tooMany);
         assertThatThrownBy(() -> RolloutDefinition.decode(targets)).hasMessage(tooMany);
         assertThatThrownBy(() -> RolloutDefinition.decode(items)).hasMessage(tooMany);
     }
@@ -117,16 +117,16 @@ class RolloutEntriesTest {
         receiveHealthyReport(target.origin);
         Duration late = Duration.ofMinutes(1);
 
-        assertThat(tally(rollout, late).progress().reason()).contains("lacks the values that the rollout replaces");
+        assertThat(tally(rollout, late).progress().reason().text()).contains("lacks the values that the rollout replaces");
 
         starter.receive(base);
-        assertThat(tally(rollout, late).progress().reason()).isEmpty();
+        assertThat(tally(rollout, late).progress().reason().text()).isEmpty();
     }
 
     private Rollout complete() throws InvalidStateException {
         starter.receive(base);
         Rollout rollout = start();
-        starter.write(tally(rollout, Duration.ZERO).finalWrite("").toArray(Draft[]::new));
+        starter.write(tally(rollout, Duration.ZERO).finalWrite(Explanation.NONE).toArray(Draft[]::new));
         rollout.update(List.of(), 0);
         assertThat(rollout.hasLostToEarlierWrite(List.of())).isFalse();
         return rollout;

@@ -102,7 +102,7 @@ class RolloutRestartsTest implements JobRestarts {
         reloadAge = 0;
 
         assertThat(after(15).phase()).isEqualTo(Phase.FAILED);
-        assertThat(after(0).reason()).contains("has not recovered");
+        assertThat(after(0).reason().text()).contains("has not recovered");
     }
 
     @Test
@@ -137,7 +137,7 @@ class RolloutRestartsTest implements JobRestarts {
         reloadAge = 1;
         cluster.run(10);
 
-        assertThat(starter.engine().status("p").orElseThrow().reason()).contains("a: ", "has not recovered");
+        assertThat(starter.engine().status("p").orElseThrow().reason().text()).contains("a: ", "has not recovered");
     }
 
     @Test
@@ -148,7 +148,7 @@ class RolloutRestartsTest implements JobRestarts {
         setGates(Verdict.PASSING, Verdict.PENDING);
 
         assertThat(after(35).phase()).isEqualTo(Phase.RUNNING);
-        assertThat(after(10).reason()).isEqualTo("no report from a");
+        assertThat(after(10).reason().text()).isEqualTo("no report from a");
     }
 
     @Test
@@ -157,7 +157,7 @@ class RolloutRestartsTest implements JobRestarts {
         RolloutProgress waiting = after(3_600);
         assertThat(waiting.phase()).isEqualTo(Phase.RUNNING);
         assertThat(waiting.outlook().waitingFor()).isEqualTo("the turn of a");
-        assertThat(waiting.hosts().getFirst().reason()).isEqualTo("waiting for its turn");
+        assertThat(waiting.hosts().getFirst().reason().text()).isEqualTo("waiting for its turn");
         assertThat(waiting.deployment().deadline()).isEqualTo(Duration.parse("PT2H30M10S"));
 
         progress = Progress.RESTARTING;

@@ -158,6 +158,15 @@ class RolloutUsersTest {
     }
 
     @Test
+    void the_end_says_that_the_deadline_has_passed_without_a_read() {
+        deployment = new Deployment(false, Duration.ofSeconds(30), List.of());
+        canary.isReading = false;
+        start("new");
+        assertEnds(Phase.ABORTED);
+        assertThat(status().hasMissedRead()).isTrue();
+    }
+
+    @Test
     void each_group_tests_the_value_before_any_group_gets_more() {
         use(Use.COMMAND, "a", "e");
         canary.isReading = false;
@@ -230,7 +239,8 @@ class RolloutUsersTest {
         start("bad");
         remove(canary, Removal.Reason.ABSENT);
         assertEnds(Phase.ABORTED);
-        assertThat(status().reason()).isEqualTo("the deadline has passed while waiting for a report from b");
+        assertThat(status().reason().text()).isEqualTo("the deadline has passed while waiting for a report from b");
+        assertThat(status().hasMissedRead()).isFalse();
         assertRefused("bad", "have failed on b");
         start("fix");
         assertEnds(Phase.COMPLETED);
@@ -301,7 +311,7 @@ class RolloutUsersTest {
         cluster.run(3);
         checkWeb(canary, Verdict.FAILING);
         assertEnds(Phase.FAILED);
-        assertThat(status().reason()).contains("check web", "--service does not name it");
+        assertThat(status().reason().text()).contains("check web", "--service does not name it");
         canary.reader = "api";
         start("bad");
         cluster.run(2);
@@ -408,7 +418,7 @@ class RolloutUsersTest {
         start("new");
         remove(canary, Removal.Reason.LEFT);
         assertEnds(Phase.FAILED);
-        assertThat(status().reason()).isEqualTo("no remaining member can test k");
+        assertThat(status().reason().text()).isEqualTo("no remaining member can test k");
     }
 
     @Test

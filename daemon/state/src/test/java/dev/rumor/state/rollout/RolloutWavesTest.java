@@ -122,7 +122,7 @@ class RolloutWavesTest {
     private void assertStopped(String name) {
         assertThat(progress(name).role()).isEqualTo(Role.STOPPED);
         assertThat(progress(name).phase()).isEqualTo(HostPhase.WAITING);
-        assertThat(progress(name).reason()).endsWith("one of its jobs has stopped");
+        assertThat(progress(name).reason().text()).endsWith("one of its jobs has stopped");
     }
 
     @Test
@@ -215,7 +215,7 @@ class RolloutWavesTest {
         setJobs("f", Use.POLL);
         start(1);
         assertEnds(Phase.FAILED, Coverage.UNTESTED);
-        assertThat(status().reason()).contains("no running job needs the value");
+        assertThat(status().reason().text()).contains("no running job needs the value");
     }
 
     private void use(String hosts, Use use, boolean hasCheck) {

@@ -21,7 +21,7 @@ record DeployPrinter(Output out, boolean json, HiddenValues hidden, boolean isSi
 
     void print(DeployResult result) {
         if (json) {
-            JsonObject object = hidden.filter(RolloutJson.result(result));
+            JsonObject object = RolloutJson.result(result, hidden);
             // Scripts find the result in the last line, also if no rollout follows.
             out.println(result.rollout().isEmpty() ? object.put("succeeded", true) : object);
         } else if (result.rollout().isEmpty()) {

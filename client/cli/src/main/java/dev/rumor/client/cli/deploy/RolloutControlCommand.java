@@ -12,7 +12,6 @@ import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.json.RolloutJson;
-import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.TerminalText;
 import java.time.Duration;
 import java.util.List;
@@ -77,7 +76,7 @@ final class RolloutControlCommand extends RolloutCommand {
         RolloutReport report =
                 tolerated.isPresent() ? client.resumeRollout(id, tolerated.getAsInt()) : client.resumeRollout(id);
         if (report.state() == RolloutReport.State.PAUSED) {
-            throw RumorException.failed(RolloutText.result(report));
+            throw RumorException.failed(RolloutText.result(report, hide.values()));
         }
         print(report);
         if (report.state() == RolloutReport.State.RUNNING && !json) {
@@ -89,7 +88,7 @@ final class RolloutControlCommand extends RolloutCommand {
     private void approve(RumorClient client) {
         RolloutReport report = client.approveRollout(id);
         check(report);
-        print(report, "approved; " + RolloutText.result(report));
+        print(report, "approved; " + RolloutText.result(report, hide.values()));
     }
 
     private void undo(ReconnectingClient daemon) {
@@ -110,19 +109,18 @@ final class RolloutControlCommand extends RolloutCommand {
             case FAILED, ABORTED, SUPERSEDED -> action == Action.ABORT;
         };
         if (!hasWorked) {
-            throw RumorException.failed(RolloutText.result(report));
+            throw RumorException.failed(RolloutText.result(report, hide.values()));
         }
     }
 
     private void print(RolloutReport report) {
         check(report);
-        print(report, RolloutText.result(report));
+        print(report, RolloutText.result(report, hide.values()));
     }
 
     private void print(RolloutReport report, String text) {
-        HiddenValues hidden = hide.values();
         stdio.out()
-                .println(json ? hidden.filter(RolloutJson.status(report)) : TerminalText.escape(hidden.filter(text)));
+                .println(json ? RolloutJson.status(report, hide.values()) : TerminalText.escape(text));
         stdio.out().flush();
     }
 }

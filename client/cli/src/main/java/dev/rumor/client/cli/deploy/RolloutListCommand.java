@@ -30,8 +30,7 @@ final class RolloutListCommand extends RolloutCommand {
             if (json) {
                 stdio.out()
                         .println(JsonObject.array(all.stream()
-                                .map(RolloutJson::summary)
-                                .map(hide.values()::filter)
+                                .map(each -> RolloutJson.summary(each, hide.values()))
                                 .toList()));
             } else {
                 print(all);

@@ -52,11 +52,10 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
                 && !end.coverage().isEmpty()) {
             explainFailure(end);
         }
-        // A deployment that waits for a read ends at its deadline.
-        if (end.state() == RolloutReport.State.ABORTED && end.reason().contains("waiting for a read")) {
+        if (end.hasMissedRead()) {
             end.keys(RolloutReport.Coverage.UNTESTED).stream().findFirst().ifPresent(this::nameReaders);
         }
-        throw RumorException.failed(RolloutText.result(end));
+        throw RumorException.failed(RolloutText.result(end, hidden));
     }
 
     private static List<String> found(RolloutReport first, RolloutReport end, RolloutReport.Coverage coverage) {

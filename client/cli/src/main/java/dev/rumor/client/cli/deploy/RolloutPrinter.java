@@ -51,9 +51,9 @@ final class RolloutPrinter {
             if (report.isUndone()) {
                 lines.add("rollout " + report.id() + " was undone afterwards");
             }
-            print(stdio, out -> lines.forEach(line -> out.println(TerminalText.escape(hidden.filter(line)))));
+            print(stdio, out -> lines.forEach(line -> out.println(TerminalText.escape(line))));
         } else if (last == null || report.hasChangedSince(last)) {
-            print(stdio, out -> out.println(hidden.filter(RolloutJson.status(report))));
+            print(stdio, out -> out.println(RolloutJson.status(report, hidden)));
         }
         last = report;
     }
@@ -73,7 +73,7 @@ final class RolloutPrinter {
                     last.remaining().isZero() ? "" : "at least " + Quantity.format(last.remaining()) + " remaining, ";
             String line =
                     "  waiting for " + shownWait + " (" + remaining + "deadline in " + Quantity.format(timeLeft) + ")";
-            print(stdio, out -> out.println(TerminalText.escape(hidden.filter(line))));
+            print(stdio, out -> out.println(TerminalText.escape(line)));
         }
     }
 
@@ -105,7 +105,7 @@ final class RolloutPrinter {
         // An unsuccessful end is the error of the command.
         boolean isError = report.state().hasEnded() && !report.hasSucceeded();
         if (hasNewState(report) && !isError) {
-            lines.add(RolloutText.result(report));
+            lines.add(RolloutText.result(report, hidden));
         }
         return lines;
     }
@@ -132,7 +132,7 @@ final class RolloutPrinter {
         addHosts(lines, last == null ? List.of() : last.hostsOf(stage), hosts);
     }
 
-    private static void addHosts(List<String> lines, List<RolloutReport.Host> before, List<RolloutReport.Host> now) {
+    private void addHosts(List<String> lines, List<RolloutReport.Host> before, List<RolloutReport.Host> now) {
         Set<RolloutReport.Host> known = new HashSet<>(before);
         int total = now.size();
         RolloutText.byState(now).forEach((state, hosts) -> {
@@ -147,7 +147,7 @@ final class RolloutPrinter {
                     .filter(host -> !known.contains(host))
                     .limit(Math.max(0, named - earlier))
                     .forEach(host -> lines.add("  " + host.name() + " " + state.label()
-                            + (host.reason().isEmpty() ? "" : ": " + host.reason())));
+                            + (host.reason().isEmpty() ? "" : ": " + hidden.reason(host.reason(), host.reasonWithoutOutput()))));
             if (hosts.size() > named && (earlier <= named || STEPS * hosts.size() / total > STEPS * earlier / total)) {
                 lines.add("  " + Quantity.number(hosts.size()) + " of " + Quantity.number(total) + " " + state.label());
             }

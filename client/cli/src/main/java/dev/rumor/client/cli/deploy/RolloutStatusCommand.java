@@ -50,7 +50,7 @@ final class RolloutStatusCommand extends RolloutCommand {
             return;
         }
         if (json) {
-            stdio.out().println(hide.values().filter(RolloutJson.status(report)));
+            stdio.out().println(RolloutJson.status(report, hide.values()));
         } else {
             printPlan(report);
             stdio.out().println("");
@@ -75,7 +75,7 @@ final class RolloutStatusCommand extends RolloutCommand {
                 .row("rollout", report.id())
                 .row(
                         "state",
-                        hide.values().filter(RolloutText.state(report) + (report.isUndone() ? ", and then undone" : ""))
+                        RolloutText.state(report, hide.values()) + (report.isUndone() ? ", and then undone" : "")
                                 + RolloutText.hint(report))
                 .row("keys", RolloutText.keys(report, RolloutText.MAX_NAMES))
                 .row("author", RolloutText.author(report));

@@ -1,7 +1,9 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutAction;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.cli.formats.KeyWording;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.ShortList;
 import java.util.Comparator;
@@ -19,8 +21,8 @@ final class RolloutText {
 
     private RolloutText() {}
 
-    static String result(RolloutReport report) {
-        return "rollout " + report.id() + " " + state(report) + hint(report);
+    static String result(RolloutReport report, HiddenValues hidden) {
+        return "rollout " + report.id() + " " + state(report, hidden) + hint(report);
     }
 
     /// Empty unless the rollout is paused.
@@ -90,11 +92,15 @@ final class RolloutText {
         };
     }
 
-    static String state(RolloutReport report) {
+    static String state(RolloutReport report, HiddenValues hidden) {
         String label = report.state().label();
-        String reason = report.reason();
-        // The reason of an abort already begins with the state.
-        return (reason + " ").startsWith(label + " ") ? reason : label + (reason.isEmpty() ? "" : ": " + reason);
+        String reason = hidden.reason(report.reason(), report.reasonWithoutOutput());
+        return report.actions().stream()
+                .filter(each -> each.kind() == RolloutAction.Kind.ABORT && report.state() == RolloutReport.State.ABORTED)
+                .flatMap(each -> each.author().stream())
+                .findFirst()
+                .map(author -> label + " by " + author)
+                .orElse(reason.isEmpty() || reason.equals(label) ? label : label + ": " + reason);
     }
 
     static String stage(RolloutReport report, int index) {
