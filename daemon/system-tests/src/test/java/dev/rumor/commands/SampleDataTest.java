@@ -68,13 +68,11 @@ class SampleDataTest extends SampleCluster {
             assertOldRecords(lines(http.get(node, path).body()), all.subList(k + 1, all.size()));
         }
         assertOldRecords(
-                lines(http.get(node, "/v1/records/" + id.replaceFirst("/", "%2F"))
-                        .body()),
-                all.subList(149, 150));
+                lines(http.get(node, "/v1/records/" + RecordId.parse(id)).body()), all.subList(149, 150));
 
         assertThat(print(node, "status", "--json", id).getFirst().get("missing"))
                 .hasSize(2);
-        assertThat(HttpTestClient.json(http.get(node, "/v1/status/" + id.replaceFirst("/", "%2F"))
+        assertThat(HttpTestClient.json(http.get(node, "/v1/status/" + RecordId.parse(id))
                                 .body())
                         .get("active")
                         .asInt())
@@ -82,7 +80,9 @@ class SampleDataTest extends SampleCluster {
         Result unknown = run(node, "status", "n1/mwow0tvj/1");
         assertThat(unknown.code()).isEqualTo(1);
         assertThat(unknown.errors()).contains("(n1/mwow0tvj/1 from Rumor 0.1)");
-        assertThat(http.get(node, "/v1/records/n1%2Fmy4ja5o6/101").body()).contains("(n1/my4ja5o6/101 from Rumor 0.1)");
+        assertThat(http.get(node, "/v1/records/" + RecordId.parse("n1/my4ja5o6/101"))
+                        .body())
+                .contains("(n1/my4ja5o6/101 from Rumor 0.1)");
         assertThat(run(node, "status", "n1/zzzzzzzzzzzzz/1").errors()).contains("from Rumor 0.1");
 
         Result damaged = run(node, "read", "--after", cursor.replace("~17~", "~18~"));
