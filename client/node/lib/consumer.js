@@ -32,7 +32,10 @@ export async function consume(context, topics, callback, { name, onGap, durable 
     label,
     open(connection, process) {
       daemonSaysCurrent = false;
-      return connection.send('POST', target(`${path}/records`, { topics, temporary: !durable, process, current: true }));
+      return connection.send(
+        'POST',
+        target(`${path}/records`, { topics, temporary: !durable, process, current: true }),
+      );
     },
     acknowledge: (body, failure, process) =>
       context.http.request('POST', target(`${path}/ack`, { process, ...failure }), body),

@@ -137,10 +137,11 @@ class Http:
             raise RumorError(message, "needs_upgrade") from None
 
     def _version(self) -> str | None:
-        with suppress(RumorError, OSError, HTTPException, ValueError, LookupError, TypeError):
+        try:
             with closing(self.connect()) as connection:
                 return str(json.load(connection.send("GET", "/v1/status", None, self.timeout))["version"])
-        return None
+        except (RumorError, OSError, HTTPException, ValueError, LookupError, TypeError):
+            return None
 
     def _reuse(self) -> Connection | None:
         with suppress(IndexError):

@@ -1,8 +1,8 @@
 package dev.rumor.http;
 
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.wire.Release;
 import dev.rumor.node.Version;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,18 +13,16 @@ public final class RequiredRelease {
 
     static final String PARAMETER = "requires";
 
-    private static final ClusterVersion OWN = ClusterVersion.supportedBy(Version.TEXT);
-
     /// For each response.
-    public static final Map<String, String> HEADER = Map.of("rumor-release", OWN.toString());
+    public static final Map<String, String> HEADER = Map.of("rumor-release", Release.CURRENT);
 
     private RequiredRelease() {}
 
     /// @throws HttpError if this daemon is older
     static void check(String release) {
         if (!release.matches("[0-9]{1,3}\\.[0-9]{1,3}")) {
-            throw HttpError.invalid("the parameter '" + PARAMETER + "' must be a release such as " + OWN);
-        } else if (OWN.isBefore(ClusterVersion.supportedBy(release + ".0"))) {
+            throw HttpError.invalid("the parameter '" + PARAMETER + "' must be a release such as " + Release.CURRENT);
+        } else if (Release.isBefore(Release.CURRENT, release)) {
             throw new HttpError(
                     ErrorCode.NEEDS_UPGRADE,
                     "the daemon runs Rumor " + Version.TEXT + ", but this client needs " + release

@@ -431,7 +431,7 @@ class HttpConsumersIT {
         assertRefused(
                 post(node, RECORDS + "?topic=a", ""),
                 400,
-                "known parameters: expire, from, process, temporary, topics");
+                "known parameters: current, expire, from, process, temporary, topics");
         assertRefused(post(node, RECORDS + "?temporary&expire=1h", ""), 400, "has no 'expire'");
         assertRefused(post(node, RECORDS + "?temporary=yes", ""), 400, "true or false");
         assertRefused(post(node, RECORDS + "?process=7", ""), 400, "the header Rumor-Process");
