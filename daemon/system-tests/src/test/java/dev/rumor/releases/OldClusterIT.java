@@ -32,7 +32,7 @@ class OldClusterIT extends WithLastRelease {
 
         Host joined = join(members, old);
 
-        cluster.awaitVersion(List.of(joined), old.version(), List.of());
+        cluster.awaitVersion(members, old.version(), List.of(members.getFirst(), members.getLast(), joined));
         for (Host host : members) {
             host.daemon().stop();
             host.start(CURRENT, "--seeds", joined.address()).awaitReady();

@@ -73,7 +73,7 @@ class ProgramsAcrossReleasesIT extends WithLastRelease {
                     "--consumer=purge",
                     "--temporary",
                     "--topic=cache.*",
-                    "--exec=cat >>$RUMOR_TOPIC" + k);
+                    "--exec=cat >>${RUMOR_TOPIC}" + k);
         }
         await("four processes").until(() -> {
             Program probe = start(n1, "broadcast", "probe", "--topic=cache.probe", "--wait=handled", "--json");
