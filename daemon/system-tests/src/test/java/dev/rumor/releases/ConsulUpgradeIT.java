@@ -13,18 +13,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients of the Consul API keep running while their daemon is upgraded.
 @Tag("upgrades")
 class ConsulUpgradeIT {
 
-    @Test
-    void watchersWithIndexesOfTheOldReleaseMissNoChange(@TempDir Path directory) {
+    /// A crash can raise a counted index, so only the daemon with portable ones is killed.
+    @ParameterizedTest
+    @ValueSource(strings = {"counted", "portable"})
+    void watchersWithIndexesOfTheOldReleaseMissNoChange(String kind, @TempDir Path directory) {
         Address consul = new Address("127.0.0.1", DaemonProcess.freePorts(1).getFirst());
         try (Host host = new Host(directory, "n1", "--data-dir=data", "--consul-http=" + consul)) {
-            start(host, Release.last());
+            start(host, Release.last(), "--consul-indexes=" + kind);
             set(host, "changed/k", "old");
             set(host, "same/k", "old");
             Map<String, StrictWatcher> watchers = new HashMap<>();
@@ -32,6 +35,9 @@ class ConsulUpgradeIT {
             watchers.values().forEach(each -> each.poll(consul, "1ms"));
             long unchanged = watchers.get("same/").index();
             set(host, "changed/k", "missed");
+            if (kind.equals("counted")) {
+                host.daemon().stop();
+            }
             host.daemon().close();
 
             start(host, Release.CURRENT);
@@ -51,8 +57,8 @@ class ConsulUpgradeIT {
     }
 
     /// The keys become readable after the daemon has reported its start.
-    private static void start(Host host, Release release) {
-        host.start(release).awaitReady();
+    private static void start(Host host, Release release, String... options) {
+        host.start(release, options).awaitReady();
         await().until(() -> host.get("/v1/keys/missing").statusCode() == 404);
     }
 
