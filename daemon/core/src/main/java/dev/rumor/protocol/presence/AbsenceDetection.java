@@ -1,5 +1,6 @@
 package dev.rumor.protocol.presence;
 
+import dev.rumor.protocol.Context;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.log.Origin;
@@ -24,10 +25,14 @@ interface AbsenceDetection {
     /// @param self null while the directory has no origin
     void finish(@Nullable Origin self);
 
-    long alarm();
+    default long alarm() {
+        return Context.NEVER;
+    }
 
     /// False while the verdicts can still lack the failures before the start of this process.
-    boolean isInformed();
+    default boolean isInformed() {
+        return true;
+    }
 
     /// See [Liveness#unreachable].
     List<Member> unreachable();

@@ -1,6 +1,5 @@
 package dev.rumor.protocol.presence;
 
-import dev.rumor.protocol.Context;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import java.util.List;
@@ -14,16 +13,6 @@ final class NoDetection implements AbsenceDetection {
 
     @Override
     public void finish(@Nullable Origin self) {}
-
-    @Override
-    public long alarm() {
-        return Context.NEVER;
-    }
-
-    @Override
-    public boolean isInformed() {
-        return true;
-    }
 
     @Override
     public List<Member> unreachable() {

@@ -1,6 +1,5 @@
 package dev.rumor.protocol.presence;
 
-import dev.rumor.protocol.Context;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.liveness.Reachability;
 import dev.rumor.protocol.liveness.Verdicts;
@@ -55,16 +54,6 @@ final class OracleDetection implements AbsenceDetection, Reachability {
             verdicts.assume(answer);
         }
         verdicts.takeChanged();
-    }
-
-    @Override
-    public long alarm() {
-        return Context.NEVER;
-    }
-
-    @Override
-    public boolean isInformed() {
-        return true;
     }
 
     @Override
