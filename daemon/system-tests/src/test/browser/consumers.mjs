@@ -1,10 +1,10 @@
 // Tests the view of the consumers. DashboardIT starts the nodes and runs this script. Arguments: the URL of the
-// dashboard, the directory for the screenshots, and the URL of a node whose cluster has a member of release 0.5.
+// dashboard, and the directory for the screenshots.
 import assert from "node:assert/strict";
 import { browser } from "./chromium.mjs";
 import { open, press, shows } from "./dashboard.mjs";
 
-const [, , url, screenshots, mixedUrl] = process.argv;
+const [, , url, screenshots] = process.argv;
 
 const viewport = { width: 1280, height: 620 };
 const cells = (page, column) => page.locator(`#consumers td:nth-child(${column})`).allInnerTexts();
@@ -79,24 +79,17 @@ await open(url, { viewport }, async page => {
 await open(url, { viewport }, async page => {
   const common = { name: "purge", topics: ["cache.*"], needs_attention: true, temporary: true, lag: 1 };
   const consumers = [
-    { ...common, host: "web-1", state: "failing", description: "failing: exit code 1 (no cache) (1 of 8 processes)" },
-    { ...common, host: "web-2", state: "stuck", description: "behind by 2 min", temporary: false, lag: 86 },
+    { ...common, host: "web-1", state: "failing", description: "failing: exit code 1 (no cache) (1 of 8 processes)", processes: 8, processes_in_state: 1 },
+    { ...common, host: "web-2", state: "stuck", description: "behind by 2 min", temporary: false, lag: 86, warning: "a name protects little" },
     { ...common, host: "web-3", state: "unknown", description: "unknown: its daemon has left, and may be restarting", needs_attention: false, lag: undefined },
   ];
   await page.route(/v1\/consumers/, route => route.fulfill({ json: { consumers } }));
   await page.keyboard.press("3");
   await shows(page, "#consumers", "3 consumers, 2 need attention, 1 unknown");
   assert.deepEqual((await cells(page, 2)).map(text => text.includes("temporary")), [true, false, true]);
-  assert.deepEqual(await cells(page, 4), ["failing (1 of 8 processes)", consumers[1].description, consumers[2].description]);
+  assert.deepEqual((await cells(page, 4)).map(text => text.replace(/\s+/g, " ").trim()),
+    ["failing (1 of 8 processes)", "behind by 2 min a name protects little", consumers[2].description]);
   await page.screenshot({ path: `${screenshots}/consumers-temporary.png` });
-});
-
-await open(`${mixedUrl}#/consumers`, { viewport, unavailablePath: "/v1/consumers" }, async page => {
-  await shows(page, "#consumers [role=alert]", /upgrade old.*other members are unknown/);
-  await shows(page, "#consumers h2", "Consumers of this node");
-  assert.deepEqual(await cells(page, 2), ["local"]);
-  await shows(page, "#jobs tbody tr", /unknown\s*old.*the host runs a release before 0.6/s);
-  await page.screenshot({ path: `${screenshots}/consumers-mixed.png` });
 });
 
 await browser.close();

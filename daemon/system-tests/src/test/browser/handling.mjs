@@ -87,12 +87,14 @@ await open(`${url}#/broadcasts`, { viewport }, async page => {
 
 // 200 hosts have 8 processes each.
 await open(url, { viewport }, async page => {
-  const consumers = Array.from({ length: 1600 }, (_, k) =>
-    ({ host: `web-${k % 200}`, name: "purge", state: "handled", description: "handled" }));
-  Object.assign(consumers[1599], { state: "failed", description: `failed: ${"W".repeat(100)}e${"\u0301".repeat(99)}` });
-  Object.assign(consumers[7], { state: "waiting", description: "waiting" });
-  Object.assign(consumers[8], { name: `<i>\u202e${"n".repeat(60)}`, state: "newer", description: "newer: of a later release" });
-  Object.assign(consumers[9], { reply: "</pre><script>alert(1)</script>\n".repeat(30) });
+  const result = (k, more) => ({ host: `web-${k}`, name: "purge", state: "handled", description: "handled", processes: 0, ...more });
+  const consumers = [
+    ...Array.from({ length: 200 }, (_, k) => result(k, { processes: [7, 8, 9, 199].includes(k) ? 7 : 8 })),
+    result(199, { state: "failed", description: `failed: ${"W".repeat(100)}e${"\u0301".repeat(99)}` }),
+    result(7, { state: "waiting", description: "waiting" }),
+    result(8, { name: `<i>\u202e${"n".repeat(60)}`, state: "newer", description: "newer: of a later release" }),
+    result(9, { reply: "</pre><script>alert(1)</script>\n".repeat(30), processes: 1 }),
+  ];
   const handling = { id: "n1~k3f9x2/ebnjl7dk1z40", handled: false, hosts: 200, handled_hosts: 197, consumers };
   await page.route(/v1\/handling/, route => route.fulfill({ json: handling }));
   await page.goto(`${url}#/record?id=${handling.id}`);

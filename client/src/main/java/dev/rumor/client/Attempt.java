@@ -31,7 +31,7 @@ public record Attempt(RecordRange records, long runner, long number, Optional<Ou
         OUTDATED,
         /// The record is acknowledged.
         DONE,
-        /// The daemon has forgotten the attempt, or its release stores none.
+        /// The daemon has forgotten the attempt.
         UNKNOWN,
         /// The request has failed, and can be repeated.
         UNANSWERED

@@ -8,12 +8,9 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// This class is internal, and can change in any release.
 ///
-/// @param id 0 for a client of an earlier release
 /// @param place empty unless the process is a sidecar
 @NullMarked
 public record ClientProcess(long id, String place, boolean isTemporary) {
-
-    public static final ClientProcess UNKNOWN = new ClientProcess(0, "", false);
 
     private static final int MAX_PLACE_CHARACTERS = 255;
 

@@ -1,9 +1,8 @@
 package dev.rumor.client;
 
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
-import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ReadReply;
@@ -41,14 +40,9 @@ final class ConsumerLink implements AutoCloseable {
 
     private final Connection connection;
     private final ContactChanges contact;
-    private final OriginKeys origins;
     private final CursorTracker position;
 
-    /// A daemon of release 0.6 answers no request during a read, so it needs a second connection.
-    private final @Nullable PendingRequests secondConnection;
-
     private Iterator<ReadEvent> events = Collections.emptyIterator();
-    private Iterator<String> keys = Collections.emptyIterator();
 
     /// By the id of the request. One request with each id is unanswered at a time.
     private final Map<Long, CompletableFuture<ClientReply>> unanswered = new ConcurrentHashMap<>();
@@ -69,10 +63,8 @@ final class ConsumerLink implements AutoCloseable {
             ConsumerOptions options,
             ClientProcess process,
             boolean resumes,
-            ConnectOptions connect,
             ContactChanges contact,
-            OriginKeys origins) {
-        this.origins = origins;
+            OriginVerification origins) {
         this.connection = connection;
         this.contact = contact;
         this.position = new CursorTracker(options.from());
@@ -88,7 +80,6 @@ final class ConsumerLink implements AutoCloseable {
         load(first);
         origins.warn(first.getRead().getWarning());
 
-        secondConnection = false ? openSecond(connection, connect) : null;
         long owner = process.isTemporary() ? process.id() : 0;
         acknowledger = new Acknowledger(
                 (batch, awaitsSave) ->
@@ -97,29 +88,14 @@ final class ConsumerLink implements AutoCloseable {
                 connection::close);
     }
 
-    private static PendingRequests openSecond(Connection first, ConnectOptions connect) {
-        try {
-            return new PendingRequests(Connection.open(first.address(), connect, ClientIdentity.UNNAMED)).start();
-        } catch (RumorException failed) {
-            first.close();
-            throw failed;
-        }
-    }
-
     // --- sending
 
     /// One acknowledgement is unanswered at a time.
     private CompletableFuture<Boolean> acknowledge(ClientRequest.Builder request) {
-        CompletableFuture<ClientReply> reply = secondConnection != null
-                ? secondConnection.send(request, RequestLimits.MAX_WAIT)
-                : ask(request.setId(ACKNOWLEDGE_ID));
-        return reply.thenApply(each -> Connection.checkReply(each, ClientReply.AnsweredCase.ACKNOWLEDGE)
-                .getAcknowledge()
-                .getSaved());
-    }
-
-    boolean storesAttempts() {
-        return secondConnection == null;
+        return ask(request.setId(ACKNOWLEDGE_ID))
+                .thenApply(each -> Connection.checkReply(each, ClientReply.AnsweredCase.ACKNOWLEDGE)
+                        .getAcknowledge()
+                        .getSaved());
     }
 
     Address address() {
@@ -150,7 +126,7 @@ final class ConsumerLink implements AutoCloseable {
     private synchronized void signalIfDue() {
         boolean isDue = takenBytes - signalledBytes >= ConsumerMessages.MAX_UNTAKEN_BYTES / 4
                 || System.nanoTime() - signalNanos >= SIGNAL_NANOS;
-        if (isDue && !false) {
+        if (isDue) {
             signalledBytes = takenBytes;
             signalNanos = System.nanoTime();
             signsOfLife.sent();
@@ -174,7 +150,7 @@ final class ConsumerLink implements AutoCloseable {
                     asked.complete(reply);
                 } else if (!dropsHeartbeat(Connection.checkReply(reply, ClientReply.AnsweredCase.READ))) {
                     batches.accept(reply);
-                    awaitRoom(reply.getSerializedSize());
+                    countReceived(reply.getSerializedSize());
                 }
                 signalIfDue();
             }
@@ -201,28 +177,15 @@ final class ConsumerLink implements AutoCloseable {
         return true;
     }
 
-    /// A daemon of release 0.6 pauses only when the connection is full.
-    private synchronized void awaitRoom(int bytes) {
+    private synchronized void countReceived(int bytes) {
         receivedBytes += bytes;
-        try {
-            while (secondConnection != null
-                    && !isBroken()
-                    && receivedBytes - takenBytes > ConsumerMessages.MAX_UNTAKEN_BYTES) {
-                wait(Connection.MAX_PAUSE.toMillis());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw RumorException.failed("interrupted while waiting for a record");
-        }
     }
 
     private RumorException fail(RumorException reason) {
         synchronized (this) {
             failure = failure == null ? reason : failure;
-            notifyAll();
         }
         connection.close();
-        Optional.ofNullable(secondConnection).ifPresent(PendingRequests::close);
         unanswered.values().forEach(each -> each.completeExceptionally(reason));
         return reason;
     }
@@ -235,10 +198,8 @@ final class ConsumerLink implements AutoCloseable {
         synchronized (this) {
             position.update(read.getCursor());
             events = RecordMessages.steps(read).iterator();
-            keys = read.getKeysList().iterator();
             takenBytes += reply.getSerializedSize();
             loadedReplies++;
-            notifyAll();
         }
         signalIfDue();
         contact.update(
@@ -254,7 +215,6 @@ final class ConsumerLink implements AutoCloseable {
     }
 
     synchronized ReadEvent next(boolean allowsSuffix) {
-        origins.setLast(keys.hasNext() ? keys.next() : "");
         return acknowledger.delivered(RecordReader.pass(position, events.next(), allowsSuffix));
     }
 

@@ -9,10 +9,8 @@ import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.proto.client.v2.ReadRequest;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -25,17 +23,6 @@ public final class ConsumerMessages {
 
     /// See `ConsumerSignal` in client.proto.
     public static final int MAX_UNTAKEN_BYTES = 1 << 20;
-
-    /// In a list of consumers, this separates the description of a state from a warning. Earlier releases pass it on.
-    public static final String WARNING = "; warning: ";
-
-    /// A daemon that stops adds this line to the results of each open wait.
-    public static final ConsumerResult WAIT_CUT_SHORT = new ConsumerResult(
-            "",
-            "",
-            ConsumerResult.State.UNKNOWN,
-            "unknown: the daemon has stopped before the end of the wait",
-            Optional.empty());
 
     private ConsumerMessages() {}
 
@@ -102,36 +89,11 @@ public final class ConsumerMessages {
     }
 
     public static List<ConsumerResult> fromProtobuf(HandlingReply reply) {
-        return reply.getResultsList().stream()
-                .map(each -> new ConsumerResult(
-                        each.getHost(),
-                        each.getName(),
-                        resultState(each.getState()),
-                        each.getDescription(),
-                        Optional.of(each.getReply()).filter(text -> !text.isEmpty())))
-                .toList();
+        return reply.getResultsList().stream().map(ConsumerResult::new).toList();
     }
 
     public static List<ConsumerStatus> fromProtobuf(ConsumersReply reply) {
-        return reply.getConsumersList().stream()
-                .map(each -> new ConsumerStatus(
-                        each.getHost(),
-                        each.getName(),
-                        each.getClient(),
-                        List.copyOf(each.getTopicsList()),
-                        state(each.getState()),
-                        each.getDescription(),
-                        each.hasLag() ? OptionalLong.of(each.getLag()) : OptionalLong.empty(),
-                        each.hasLastFailure() ? Optional.of(fromProtobuf(each.getLastFailure())) : Optional.empty(),
-                        expiry(each.getExpiryMs(), each.getTemporary())))
-                .toList();
-    }
-
-    public static ConsumerStatus.LastFailure fromProtobuf(ConsumersReply.LastFailure failure) {
-        return new ConsumerStatus.LastFailure(
-                new RecordId(failure.getOrigin(), failure.getNumber()),
-                failure.getReason(),
-                Instant.ofEpochMilli(failure.getTimeMs()));
+        return reply.getConsumersList().stream().map(ConsumerStatus::new).toList();
     }
 
     /// Returns the name of a consumer, or that of a job with its prefix.
@@ -144,11 +106,6 @@ public final class ConsumerMessages {
     /// @param millis 0 for none
     public static Optional<Duration> expiry(long millis) {
         return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
-    }
-
-    /// The expiry of a temporary consumer is zero.
-    public static Optional<Duration> expiry(long millis, boolean isTemporary) {
-        return isTemporary ? Optional.of(Duration.ZERO) : expiry(millis);
     }
 
     public static ConsumerStatus.State state(String label) {

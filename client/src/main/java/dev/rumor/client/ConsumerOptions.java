@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,15 +11,8 @@ import org.jspecify.annotations.NullMarked;
 /// ```java
 /// ConsumerOptions options = ConsumerOptions.of("purge", "cache.*").expiry(Duration.ofDays(7));
 /// ```
-///
-/// @param name 1 to 64 of `A-Z a-z 0-9 . _ -`, and not only dots
-/// @param topics the client needs the right `read` for all of them
-/// @param from where a new consumer starts: `now`, `start` or a cursor. An existing one ignores it
-/// @param expiry the daemon removes the consumer when it has been stopped for this time: 1 s to 36,500 days, or zero
-///     for a [#temporary] one
-/// @param file the job file of `rumor apply` that defines the consumer; empty for any other consumer
 @NullMarked
-public record ConsumerOptions(String name, TopicPatterns topics, String from, Optional<Duration> expiry, String file) {
+public final class ConsumerOptions extends ResultValue {
 
     /// The maximum number of durable consumers of one daemon.
     public static final int MAX_PER_DAEMON = 128;
@@ -31,28 +25,41 @@ public record ConsumerOptions(String name, TopicPatterns topics, String from, Op
 
     private static final int MAX_PATH_CHARACTERS = 4_096;
 
-    /// @throws IllegalArgumentException with a sentence for the user
-    public ConsumerOptions {
-        checkName(name);
-        Arguments.required(topics, "topics");
-        Arguments.required(from, "from");
-        Arguments.required(expiry, "expiry").filter(time -> !time.isZero()).ifPresent(ConsumerOptions::checkExpiry);
-        if (Arguments.required(file, "file").length() > MAX_PATH_CHARACTERS) {
-            throw new IllegalArgumentException("the path of a job file has at most 4,096 characters");
-        }
-    }
+    private final String name;
+    private final TopicPatterns topics;
+    private final String from;
+    private final Optional<Duration> expiry;
+    private final boolean isTemporary;
+    private final String file;
 
-    public ConsumerOptions(String name, TopicPatterns topics, String from, Optional<Duration> expiry) {
-        this(name, topics, from, expiry, "");
+    private ConsumerOptions(
+            String name,
+            TopicPatterns topics,
+            String from,
+            Optional<Duration> expiry,
+            boolean isTemporary,
+            String file) {
+        this.name = checkName(name);
+        this.topics = Arguments.required(topics, "topics");
+        this.from = Arguments.required(from, "from");
+        this.expiry = expiry;
+        this.isTemporary = isTemporary;
+        this.file = file;
     }
 
     /// A consumer that starts now, and never expires.
     ///
-    /// @param topics see [TopicPatterns]; none for all topics
+    /// @param name 1 to 64 of `A-Z a-z 0-9 . _ -`, and not only dots
+    /// @param topics see [TopicPatterns]; none for all topics. The client needs the right `read` for all of them
+    /// @throws IllegalArgumentException with a sentence for the user
     public static ConsumerOptions of(String name, String... topics) {
-        TopicPatterns patterns =
-                Arguments.required(topics, "topics").length == 0 ? TopicPatterns.ALL : TopicPatterns.of(topics);
-        return new ConsumerOptions(name, patterns, ReadOptions.now().from(), Optional.empty());
+        return of(
+                name, Arguments.required(topics, "topics").length == 0 ? TopicPatterns.ALL : TopicPatterns.of(topics));
+    }
+
+    /// Like [#of(String, String...)].
+    public static ConsumerOptions of(String name, TopicPatterns topics) {
+        return new ConsumerOptions(name, topics, ReadOptions.now().from(), Optional.empty(), false, "");
     }
 
     /// Returns the name.
@@ -79,22 +86,60 @@ public record ConsumerOptions(String name, TopicPatterns topics, String from, Op
         }
     }
 
+    /// Where a new consumer starts: `now`, `start` or a cursor. An existing one ignores it.
     public ConsumerOptions from(String start) {
-        return new ConsumerOptions(name, topics, start, expiry, file);
+        return new ConsumerOptions(name, topics, start, expiry, isTemporary, file);
     }
 
+    /// A durable consumer that the daemon removes when it has been stopped for this time.
+    ///
+    /// @param time 1 s to 36,500 days
     public ConsumerOptions expiry(Duration time) {
         checkExpiry(Arguments.required(time, "time"));
-        return new ConsumerOptions(name, topics, from, Optional.of(time), file);
+        return new ConsumerOptions(name, topics, from, Optional.of(time), false, file);
     }
 
     /// A consumer that belongs to one [RecordConsumer], and ends with it. Many processes can use its name at once, and
-    /// each gets all records. It needs the cluster version 0.7.
+    /// each gets all records. It has no expiry.
     public ConsumerOptions temporary() {
-        return new ConsumerOptions(name, topics, from, Optional.of(Duration.ZERO), file);
+        return new ConsumerOptions(name, topics, from, Optional.empty(), true, file);
+    }
+
+    /// A consumer that a job file defines. `rumor apply` removes it when this file is gone.
+    public ConsumerOptions file(String path) {
+        if (Arguments.required(path, "path").length() > MAX_PATH_CHARACTERS) {
+            throw new IllegalArgumentException("the path of a job file has at most 4,096 characters");
+        }
+        return new ConsumerOptions(name, topics, from, expiry, isTemporary, path);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public TopicPatterns topics() {
+        return topics;
+    }
+
+    public String from() {
+        return from;
+    }
+
+    public Optional<Duration> expiry() {
+        return expiry;
     }
 
     public boolean isTemporary() {
-        return expiry.filter(Duration::isZero).isPresent();
+        return isTemporary;
+    }
+
+    /// Empty unless a job file defines the consumer.
+    public String file() {
+        return file;
+    }
+
+    @Override
+    List<Object> content() {
+        return List.of(name, topics, from, expiry, isTemporary, file);
     }
 }

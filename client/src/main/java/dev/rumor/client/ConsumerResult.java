@@ -1,16 +1,14 @@
 package dev.rumor.client;
 
+import dev.rumor.proto.client.v2.HandlingReply;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// The result of one consumer for one record.
-///
-/// @param host empty in a result that says that the daemon may not know all consumers
-/// @param description the state for people, such as `failing: exit code 1` or `stopped for 2 h`
-/// @param reply empty if the consumer gave none, if its daemon has dropped it, or if the client may not read the topic
+/// The result of one consumer or job for one record.
 @NullMarked
-public record ConsumerResult(String host, String name, State state, String description, Optional<String> reply) {
+public final class ConsumerResult extends ResultValue {
 
     /// Later releases can add states, so a `switch` needs a `default`.
     public enum State {
@@ -44,5 +42,56 @@ public record ConsumerResult(String host, String name, State state, String descr
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    final HandlingReply.Result message;
+    private final State state;
+
+    ConsumerResult(HandlingReply.Result message) {
+        this.message = message;
+        this.state = ConsumerMessages.resultState(message.getState());
+    }
+
+    /// Empty in a result that concerns the whole wait, for example because the daemon may not know all consumers.
+    public String host() {
+        return message.getHost();
+    }
+
+    public String name() {
+        return message.getName();
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /// The state for people, such as `failing: exit code 1` or `stopped for 2 h`.
+    public String description() {
+        return message.getDescription();
+    }
+
+    /// Empty if the consumer gave none, if its daemon has dropped it, or if the client may not read the topic.
+    public Optional<String> reply() {
+        return Optional.of(message.getReply()).filter(text -> !text.isEmpty());
+    }
+
+    /// The number of processes that have handled the record; 0 in each other state than [State#HANDLED].
+    public int processes() {
+        return state == State.HANDLED ? message.getFurtherProcesses() + 1 : 0;
+    }
+
+    /// Whether the record counts as handled only because all processes of a temporary consumer or job have ended.
+    public boolean hasEnded() {
+        return message.getEnded();
+    }
+
+    /// Whether this result says that the daemon has stopped during the wait. Wait again when it is back.
+    public boolean isCutShort() {
+        return message.getCutShort();
+    }
+
+    @Override
+    List<Object> content() {
+        return List.of(message);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.proto.client.v2.ConsumersReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,22 +10,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /// A consumer at one moment.
-///
-/// @param client the name of the client to which it belongs
-/// @param description the state for people, such as `stopped for 2 h`
-/// @param lag the number of records and gaps that it has not acknowledged; empty if its host has not answered
-/// @param expiry see [ConsumerOptions]
 @NullMarked
-public record ConsumerStatus(
-        String host,
-        String name,
-        String client,
-        List<String> topics,
-        State state,
-        String description,
-        OptionalLong lag,
-        Optional<LastFailure> lastFailure,
-        Optional<Duration> expiry) {
+public final class ConsumerStatus extends ResultValue {
 
     /// Later releases can add states, so a `switch` needs a `default`.
     public enum State {
@@ -43,14 +30,110 @@ public record ConsumerStatus(
         }
     }
 
-    public record LastFailure(RecordId id, String reason, Instant time) {}
+    public static final class LastFailure extends ResultValue {
 
-    /// Whether the consumer is stuck, failing, or stopped while records wait for it.
-    public boolean needsAttention() {
-        return state == State.STUCK || state == State.FAILING || state == State.STOPPED && lag.orElse(0) > 0;
+        final ConsumersReply.LastFailure message;
+        private final RecordId id;
+
+        LastFailure(ConsumersReply.LastFailure message) {
+            this.message = message;
+            this.id = new RecordId(message.getOrigin(), message.getNumber());
+        }
+
+        public RecordId id() {
+            return id;
+        }
+
+        public String reason() {
+            return message.getReason();
+        }
+
+        public Instant time() {
+            return Instant.ofEpochMilli(message.getTimeMs());
+        }
+
+        @Override
+        List<Object> content() {
+            return List.of(message);
+        }
+    }
+
+    final ConsumersReply.Status message;
+    private final Optional<LastFailure> lastFailure;
+
+    ConsumerStatus(ConsumersReply.Status message) {
+        this.message = message;
+        this.lastFailure =
+                message.hasLastFailure() ? Optional.of(new LastFailure(message.getLastFailure())) : Optional.empty();
+    }
+
+    public String host() {
+        return message.getHost();
+    }
+
+    public String name() {
+        return message.getName();
+    }
+
+    /// The name of the client to which the consumer belongs.
+    public String client() {
+        return message.getClient();
+    }
+
+    public List<String> topics() {
+        return List.copyOf(message.getTopicsList());
+    }
+
+    public State state() {
+        return ConsumerMessages.state(message.getState());
+    }
+
+    /// The state for people, such as `stopped for 2 h`.
+    public String description() {
+        return message.getDescription();
+    }
+
+    /// A problem of the senders that the consumer trusts.
+    public Optional<String> warning() {
+        return Optional.of(message.getWarning()).filter(text -> !text.isEmpty());
+    }
+
+    /// The number of records and gaps that the consumer has not acknowledged; empty if its host has not answered.
+    public OptionalLong lag() {
+        return message.hasLag() ? OptionalLong.of(message.getLag()) : OptionalLong.empty();
+    }
+
+    public Optional<LastFailure> lastFailure() {
+        return lastFailure;
+    }
+
+    /// See [ConsumerOptions#expiry(Duration)].
+    public Optional<Duration> expiry() {
+        return ConsumerMessages.expiry(message.getExpiryMs());
     }
 
     public boolean isTemporary() {
-        return expiry.filter(Duration::isZero).isPresent();
+        return message.getTemporary();
+    }
+
+    /// The number of processes of a temporary consumer; 0 for a durable one, and if its host has not reported it.
+    public int processes() {
+        return message.getProcesses();
+    }
+
+    /// The number of the [#processes] that have the [#state]. The others have a better one.
+    public int processesInState() {
+        return message.getProcessesInState();
+    }
+
+    /// Whether the consumer is stuck, failing, or stopped while records wait for it.
+    public boolean needsAttention() {
+        State state = state();
+        return state == State.STUCK || state == State.FAILING || state == State.STOPPED && message.getLag() > 0;
+    }
+
+    @Override
+    List<Object> content() {
+        return List.of(message);
     }
 }

@@ -4,10 +4,25 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// The results of all consumers for one record.
-///
-/// @param consumers sorted by host and name
 @NullMarked
-public record Handling(RecordId id, List<ConsumerResult> consumers) {
+public final class Handling extends ResultValue {
+
+    private final RecordId id;
+    private final List<ConsumerResult> consumers;
+
+    Handling(RecordId id, List<ConsumerResult> consumers) {
+        this.id = id;
+        this.consumers = consumers;
+    }
+
+    public RecordId id() {
+        return id;
+    }
+
+    /// Sorted by host and name.
+    public List<ConsumerResult> consumers() {
+        return consumers;
+    }
 
     /// Whether there is a consumer, and each one has handled the record.
     public boolean isHandled() {
@@ -60,10 +75,9 @@ public record Handling(RecordId id, List<ConsumerResult> consumers) {
                 .count();
     }
 
-    /// The number of consumers and jobs that have handled the record. Each process of a temporary one counts, up
-    /// to about 20,000 in all.
+    /// The number of consumers and jobs that have handled the record. Each process of a temporary one counts.
     public static int handledProcesses(List<ConsumerResult> results) {
-        return results.size() - unhandled(results).size();
+        return results.stream().mapToInt(ConsumerResult::processes).sum();
     }
 
     /// The number of hosts on which each consumer has handled the record.
@@ -73,5 +87,10 @@ public record Handling(RecordId id, List<ConsumerResult> consumers) {
 
     public static int handledHosts(List<ConsumerResult> results) {
         return hosts(results) - hosts(unhandled(results));
+    }
+
+    @Override
+    List<Object> content() {
+        return List.of(id, consumers);
     }
 }

@@ -4,7 +4,6 @@ import dev.rumor.client.text.ManifestKey;
 import dev.rumor.proto.client.v2.AwaitJobsRequest;
 import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.client.v2.RetainJobsRequest;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +23,7 @@ public final class JobMessages {
 
     static dev.rumor.proto.client.v2.JobReport toProtobuf(JobReport job) {
         var report = dev.rumor.proto.client.v2.JobReport.newBuilder()
+                .setWatch(job.isWatch())
                 .setFile(job.file())
                 .setDirectory(job.directory())
                 .addAllPrefixes(first(job.prefixes(), JobReport.MAX_ITEMS))
@@ -110,25 +110,10 @@ public final class JobMessages {
     }
 
     static List<JobStatus> fromProtobuf(JobsReply reply) {
-        return reply.getJobsList().stream()
-                .map(each -> new JobStatus(
-                        each.getHost(),
-                        each.getName(),
-                        each.getDirectory(),
-                        ConsumerMessages.state(each.getState()),
-                        each.getDescription(),
-                        installed(each)))
-                .toList();
+        return reply.getJobsList().stream().map(JobStatus::new).toList();
     }
 
     public static Optional<JobStatus.Change> installed(JobsReply.Job job) {
-        JobsReply.Change change = job.getInstalled();
-        return job.hasInstalled()
-                ? Optional.of(new JobStatus.Change(
-                        new RecordId(change.getOrigin(), change.getNumber()),
-                        Instant.ofEpochMilli(change.getTimeMs()),
-                        change.getMessage(),
-                        change.getStaged()))
-                : Optional.empty();
+        return job.hasInstalled() ? Optional.of(new JobStatus.Change(job.getInstalled())) : Optional.empty();
     }
 }

@@ -10,10 +10,12 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// This class is internal, and can change in any release.
 ///
-/// @param file the absolute path of the job file
+/// @param isWatch whether it is a watch with a name, which is a temporary job without files
+/// @param file the absolute path of the job file; empty for a watch
 /// @param directory identifies the job, together with its name
 @NullMarked
 public record JobReport(
+        boolean isWatch,
         String file,
         String directory,
         List<String> prefixes,
@@ -24,9 +26,6 @@ public record JobReport(
 
     /// The limit for the prefixes, and for the signers.
     public static final int MAX_ITEMS = 256;
-
-    /// Takes the place of the job file for a watch with a name, which is a temporary job without files.
-    public static final String NO_FILE = "-";
 
     /// @param cursor of the attempted keys; empty before the first attempt, and if the job cannot run
     /// @param failure empty if the job has applied these keys
@@ -73,15 +72,11 @@ public record JobReport(
 
     /// For an idle job without turns.
     public JobReport(String file, String directory, List<String> prefixes, List<String> signers, Result result) {
-        this(file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE);
+        this(false, file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE);
     }
 
     public static JobReport ofWatch(String prefix, Result result) {
-        return new JobReport(NO_FILE, "", List.of(prefix), List.of(), result);
-    }
-
-    public boolean isWatch() {
-        return file.equals(NO_FILE);
+        return new JobReport(true, "", "", List.of(prefix), List.of(), result, Optional.empty(), Activity.IDLE);
     }
 
     public JobReport with(Result newest) {
@@ -89,6 +84,6 @@ public record JobReport(
     }
 
     public JobReport with(Result newest, Activity current) {
-        return new JobReport(file, directory, prefixes, signers, newest, pacing, current);
+        return new JobReport(isWatch, file, directory, prefixes, signers, newest, pacing, current);
     }
 }

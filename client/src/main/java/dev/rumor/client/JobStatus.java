@@ -1,34 +1,94 @@
 package dev.rumor.client;
 
+import dev.rumor.proto.client.v2.JobsReply;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// A job of `rumor apply` at one moment.
-///
-/// @param name empty for a host before release 0.6, whose jobs are unknown
-/// @param description the state for people, such as `failing: check: the command ended with exit code 1`
-/// @param installed empty if the job has not reported one, or if the client may not get all sources of the job
 @NullMarked
-public record JobStatus(
-        String host,
-        String name,
-        String directory,
-        ConsumerStatus.State state,
-        String description,
-        Optional<Change> installed) {
+public final class JobStatus extends ResultValue {
 
     /// Distinguishes a job from a consumer of broadcasts, in [ConsumerResult#name] and [RumorClient#removeConsumer].
     public static final String PREFIX = "job:";
 
     /// The newest write or deletion among the keys from which the files of a job were made.
-    ///
-    /// @param message empty if the write has none, or if the daemon does not have the write any more
-    /// @param isStaged whether a rollout was still testing it
-    public record Change(RecordId id, Instant time, String message, boolean isStaged) {}
+    public static final class Change extends ResultValue {
+
+        final JobsReply.Change message;
+        private final RecordId id;
+
+        Change(JobsReply.Change message) {
+            this.message = message;
+            this.id = new RecordId(message.getOrigin(), message.getNumber());
+        }
+
+        public RecordId id() {
+            return id;
+        }
+
+        public Instant time() {
+            return Instant.ofEpochMilli(message.getTimeMs());
+        }
+
+        /// Empty if the write has none, or if the daemon does not have the write any more.
+        public String message() {
+            return message.getMessage();
+        }
+
+        /// Whether a rollout was still testing the write.
+        public boolean isStaged() {
+            return message.getStaged();
+        }
+
+        @Override
+        List<Object> content() {
+            return List.of(message);
+        }
+    }
+
+    final JobsReply.Job message;
+    private final Optional<Change> installed;
+
+    JobStatus(JobsReply.Job message) {
+        this.message = message;
+        this.installed = JobMessages.installed(message);
+    }
+
+    public String host() {
+        return message.getHost();
+    }
+
+    public String name() {
+        return message.getName();
+    }
+
+    public String directory() {
+        return message.getDirectory();
+    }
+
+    public ConsumerStatus.State state() {
+        return ConsumerMessages.state(message.getState());
+    }
+
+    /// The state for people, such as `failing: check: the command ended with exit code 1`.
+    public String description() {
+        return message.getDescription();
+    }
+
+    /// Empty if the job has not reported a change, or if the client may not get all sources of the job.
+    public Optional<Change> installed() {
+        return installed;
+    }
 
     /// Whether the job is stuck, failing or stopped.
     public boolean needsAttention() {
-        return state != ConsumerStatus.State.RUNNING && state != ConsumerStatus.State.UNKNOWN;
+        return state() != ConsumerStatus.State.RUNNING && state() != ConsumerStatus.State.UNKNOWN;
+    }
+
+    @Override
+    List<Object> content() {
+        return List.of(message);
     }
 }

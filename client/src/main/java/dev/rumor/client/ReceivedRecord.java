@@ -1,39 +1,59 @@
 package dev.rumor.client;
 
 import dev.rumor.client.text.Utf8;
+import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /// A record that was read from a node.
-///
-/// @param topic may be empty
-/// @param payload the array is not copied, so do not change it
-/// @param time when the record was broadcast, according to the clock of its origin
-public record ReceivedRecord(RecordId id, String topic, byte[] payload, Instant time) {
+@NullMarked
+public final class ReceivedRecord extends ResultValue {
+
+    private final RecordId id;
+    private final String topic;
+    private final byte[] payload;
+    private final Instant time;
+
+    ReceivedRecord(RecordId id, String topic, byte[] payload, Instant time) {
+        this.id = id;
+        this.topic = topic;
+        this.payload = payload;
+        this.time = time;
+    }
+
+    public RecordId id() {
+        return id;
+    }
+
+    /// May be empty.
+    public String topic() {
+        return topic;
+    }
+
+    /// The array is not copied, so do not change it.
+    public byte[] payload() {
+        return payload;
+    }
+
+    /// When the record was broadcast, according to the clock of its origin.
+    public Instant time() {
+        return time;
+    }
 
     /// The payload as text; empty if the payload is not valid UTF-8.
     public Optional<String> text() {
         return Utf8.decode(payload);
     }
 
-    /// Compares the content of the payload, unlike the default method of a Java record.
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof ReceivedRecord record
-                && id.equals(record.id)
-                && topic.equals(record.topic)
-                && time.equals(record.time)
-                && Arrays.equals(payload, record.payload);
-    }
-
-    @Override
-    public int hashCode() {
-        return id.hashCode();
-    }
-
     @Override
     public String toString() {
         return id + " (" + payload.length + " B)";
+    }
+
+    @Override
+    List<Object> content() {
+        return List.of(id, topic, ByteBuffer.wrap(payload), time);
     }
 }

@@ -73,12 +73,16 @@ final class RecordMessages {
     static List<ReadEvent> steps(ReadReply reply) {
         List<ReadEvent> steps = new ArrayList<>();
         for (ReadRecord each : reply.getRecordsList()) {
-            steps.add(new ReadEvent.Received(fromProtobuf(each), ""));
+            steps.add(new ReadEvent.Received(fromProtobuf(each), "", key(reply, steps.size())));
         }
         if (reply.hasGap()) {
-            steps.add(new ReadEvent.Gap(fromProtobuf(reply.getGap()), ""));
+            steps.add(new ReadEvent.Gap(fromProtobuf(reply.getGap()), "", key(reply, steps.size())));
         }
         return steps;
+    }
+
+    private static String key(ReadReply reply, int index) {
+        return index < reply.getKeysCount() ? reply.getKeys(index) : "";
     }
 
     private static ReceivedRecord fromProtobuf(ReadRecord record) {

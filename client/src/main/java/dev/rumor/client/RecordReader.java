@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -26,13 +26,12 @@ final class RecordReader implements AutoCloseable {
     private final boolean follows;
     private final CursorTracker position;
     private final ContactChanges contact;
-    private final OriginKeys origins;
+    private final OriginVerification origins;
     private Iterator<ReadEvent> events = Collections.emptyIterator();
-    private Iterator<String> keys = Collections.emptyIterator();
     private boolean ended;
 
     private RecordReader(
-            Connection connection, ReadRequest.Builder request, ContactChanges contact, OriginKeys origins) {
+            Connection connection, ReadRequest.Builder request, ContactChanges contact, OriginVerification origins) {
         this.connection = connection;
         this.position = new CursorTracker(request.getAfter());
         this.follows = request.getFollow();
@@ -47,7 +46,7 @@ final class RecordReader implements AutoCloseable {
             TopicPatterns topics,
             boolean follow,
             ContactChanges contact,
-            OriginKeys origins) {
+            OriginVerification origins) {
         ReadRequest.Builder request = ReadRequest.newBuilder()
                 .setLimit(options.limit())
                 .setAfter(options.from())
@@ -90,7 +89,6 @@ final class RecordReader implements AutoCloseable {
                             ? Optional.of(Duration.ofMillis(reply.getRead().getOutOfContactMs()))
                             : Optional.empty());
             origins.warn(reply.getRead().getWarning());
-            keys = reply.getRead().getKeysList().iterator();
             return RecordMessages.steps(reply.getRead()).iterator();
         });
         if (ended) {
@@ -103,7 +101,6 @@ final class RecordReader implements AutoCloseable {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        origins.setLast(keys.hasNext() ? keys.next() : "");
         return pass(position, events.next(), allowsSuffix);
     }
 
@@ -111,10 +108,11 @@ final class RecordReader implements AutoCloseable {
     static ReadEvent pass(CursorTracker position, ReadEvent step, boolean allowsSuffix) {
         if (step instanceof ReadEvent.Received received) {
             RecordId id = received.record().id();
-            return new ReadEvent.Received(received.record(), position.pass(id.origin(), id.number(), allowsSuffix));
+            return new ReadEvent.Received(
+                    received.record(), position.pass(id.origin(), id.number(), allowsSuffix), step.originKey());
         }
         RecordRange gap = ((ReadEvent.Gap) step).records();
-        return new ReadEvent.Gap(gap, position.pass(gap.first().origin(), gap.last(), allowsSuffix));
+        return new ReadEvent.Gap(gap, position.pass(gap.first().origin(), gap.last(), allowsSuffix), step.originKey());
     }
 
     /// Closing the stream closes this reader.

@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -24,7 +24,7 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
 
     private final ConsumerOptions options;
     private final ClientProcess process;
-    private final OriginKeys origins;
+    private final OriginVerification origins;
     private final ConnectOptions connect;
     private final ContactChanges contact = new ContactChanges();
     private final Reconnector<ConsumerLink> reconnector;
@@ -47,7 +47,7 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
     RemoteConsumer(
             ConsumerOptions options,
             ClientProcess process,
-            OriginKeys origins,
+            OriginVerification origins,
             Address node,
             ConnectOptions connect,
             Consumer<String> log) {
@@ -69,7 +69,7 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
     private ConsumerLink start(Connection connection) {
         ConsumerLink previous = reconnector.current();
         ConsumerOptions request = previous == null ? options : options.from(previous.rewind());
-        return new ConsumerLink(connection, request, process, previous != null, connect, contact, origins);
+        return new ConsumerLink(connection, request, process, previous != null, contact, origins);
     }
 
     private void receiveAll() {
@@ -170,9 +170,6 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
     @Override
     public Attempt.Answer store(Attempt attempt, boolean begins) {
         ConsumerLink current = link;
-        if (!current.storesAttempts()) {
-            return Attempt.Answer.of(Attempt.State.UNKNOWN);
-        }
         ClientRequest.Builder request = ConsumerMessages.toProtobuf(
                 options.name(), process.isTemporary() ? process.id() : 0, begins ? current.number : 0, attempt);
         try {

@@ -2,7 +2,7 @@ package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
 import dev.rumor.client.security.Approval;
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.Library;
@@ -350,7 +350,7 @@ public final class RumorClient implements AutoCloseable {
     private RecordReader startReader(ReadOptions read, TopicPatterns topics) {
         Arguments.required(read, "options");
         Arguments.required(topics, "topics");
-        return RecordReader.start(open(), read, topics, false, new ContactChanges(), OriginKeys.unused());
+        return RecordReader.start(open(), read, topics, false, new ContactChanges(), OriginVerification.NONE);
     }
 
     /// Reads the stored records like [#read], and then new records in the order in which they arrive at the
@@ -418,12 +418,12 @@ public final class RumorClient implements AutoCloseable {
 
     /// For a sidecar. This method is internal, and can change in any release.
     public RecordConsumer consume(ConsumerOptions options, ClientProcess process, Consumer<String> log) {
-        return consume(options, process, OriginKeys.unused(), log);
+        return consume(options, process, OriginVerification.NONE, log);
     }
 
     /// For a handler. This method is internal, and can change in any release.
     public RecordConsumer consume(
-            ConsumerOptions options, ClientProcess process, OriginKeys origins, Consumer<String> log) {
+            ConsumerOptions options, ClientProcess process, OriginVerification origins, Consumer<String> log) {
         return new RemoteConsumer(options, process, origins, address, this.options, log);
     }
 
@@ -568,11 +568,6 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setRetainJobs(JobMessages.toProtobuf(files).toBuilder().setProcess(process.toProtobuf()));
         return clusterRequest(request, AnsweredCase.RETAIN_JOBS).getRetainJobs().getComplete();
-    }
-
-    /// For a process without an id. This method is internal, and can change in any release.
-    public boolean retainJobs(JobFiles files) {
-        return retainJobs(files, ClientProcess.UNKNOWN);
     }
 
     /// Reports the step of a job that restarts its program in turns. This method is internal, and can change in any

@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import java.time.Duration;
 import java.util.Iterator;
@@ -39,7 +39,7 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
 
     private final Reconnector<RecordReader> reconnector;
     private final TopicPatterns topics;
-    private final OriginKeys origins;
+    private final OriginVerification origins;
     private final ContactChanges contact = new ContactChanges();
     private ReadOptions options;
     private long receivedRecords;
@@ -47,7 +47,7 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
     private Subscription(
             ReadOptions options,
             TopicPatterns topics,
-            OriginKeys origins,
+            OriginVerification origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {
@@ -81,14 +81,14 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {
-        return open(options, topics, OriginKeys.unused(), nodes, connect, log);
+        return open(options, topics, OriginVerification.NONE, nodes, connect, log);
     }
 
     /// For a handler. This method is internal, and can change in any release.
     public static Subscription open(
             ReadOptions options,
             TopicPatterns topics,
-            OriginKeys origins,
+            OriginVerification origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {

@@ -33,7 +33,7 @@ public final class WatchReporter implements AutoCloseable {
     private boolean isOpen;
     private volatile boolean isJob;
     private volatile @Nullable JobReport job;
-    private volatile ClientProcess process = ClientProcess.UNKNOWN;
+    private volatile ClientProcess process = ClientProcess.create("", false);
 
     /// @param name describes the watch in a finding
     /// @param problem returns why the values are not applied, or an empty string. It is called on other threads:

@@ -3,7 +3,7 @@ package dev.rumor.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -55,8 +55,8 @@ class TrustedOriginsTest {
                 RumorClient client = RumorClient.connect(daemon.address(), TIMEOUT)) {
             String problem = "so no record has a signature; give the cluster a secret, or trust a name";
             assertThatThrownBy(() -> subscribe(daemon, "ops-1", KEY)).hasMessageEndingWith(problem);
-            assertThatThrownBy(() ->
-                            client.consume(ConsumerOptions.of("ops"), ClientProcess.UNKNOWN, keys(KEY), text -> {}))
+            assertThatThrownBy(() -> client.consume(
+                            ConsumerOptions.of("ops"), ClientProcess.create("", false), keys(KEY), text -> {}))
                     .hasMessageEndingWith(problem);
             assertThat(reads).hasValue(0);
 
@@ -65,8 +65,8 @@ class TrustedOriginsTest {
         }
     }
 
-    private static OriginKeys keys(String... origins) {
-        return new OriginKeys(new TrustedOrigins(List.of(origins)), text -> {});
+    private static OriginVerification keys(String... origins) {
+        return new OriginVerification(new TrustedOrigins(List.of(origins)), text -> {});
     }
 
     private static Subscription subscribe(FakeDaemon daemon, String... origins) {

@@ -1,5 +1,6 @@
 package dev.rumor.fuzz;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +47,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -249,16 +249,8 @@ class EntryFuzzTest {
         assertThat(ConsumerEntry.decode(entry.encode())).contains(entry);
         entry.topics().matches("cache.web");
         assertThat(entry.lifespan().awaited()).isNotEmpty();
-        List<ConsumerStatus> listed = List.of(new ConsumerStatus(
-                "b",
-                "shop",
-                entry.client(),
-                entry.topics().patterns(),
-                ConsumerStatus.State.UNKNOWN,
-                "",
-                OptionalLong.empty(),
-                Optional.empty(),
-                entry.expiry()));
+        List<ConsumerStatus> listed =
+                List.of(RESULTS.status(entry.toStatus("b", "shop").build()));
         assertThat(ConsumerMessages.fromProtobuf(ConsumerMapper.statusesToProtobuf(listed)))
                 .isEqualTo(listed);
         ConsumerJson.consumers(listed);

@@ -1,5 +1,6 @@
 package dev.rumor.fuzz;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -288,20 +289,25 @@ class QuestionFuzzTest {
                     .isEqualTo(all);
             ConsumerJson.consumers(all);
         });
-        var change = new JobStatus.Change(RECORD, Instant.ofEpochMilli(1_000), "message", true);
+        var change = RESULTS.change(RECORD, Instant.ofEpochMilli(1_000), "message", true);
         byte[] jobs = JobCodec.encodeAnswers(Map.of(7L, new JobCodec.Answer("running", "", Optional.of(change))), 5);
         use(ANSWERS, JobsReply.getDefaultInstance(), JobCodec::decodeResults, jobs, QuestionFuzzTest::checkResults);
         use(ANSWERS, JobsReply.getDefaultInstance(), JobCodec::decodeAnswers, jobs, answers -> {
             List<JobStatus> all = answers.values().stream()
-                    .map(each -> new JobStatus(
-                            "a", "web", "", ConsumerMessages.state(each.state()), each.description(), each.installed()))
+                    .map(each -> {
+                        var job = JobsReply.Job.newBuilder()
+                                .setState(each.state())
+                                .setDescription(each.description());
+                        each.installed().map(RESULTS::message).ifPresent(job::setInstalled);
+                        return RESULTS.job(job.build());
+                    })
                     .toList();
             assertThat(JobMapper.toProtobuf(all).getJobsCount()).isEqualTo(answers.size());
             ConsumerJson.withJobs(ConsumerJson.consumers(List.of()), all);
         });
     }
 
-    /// A report has one line for each process.
+    /// The reply to a client of release 0.7 has one result for each process.
     private static void checkResults(ConsumerCodec.Results results) {
         assertThat(results.all())
                 .allMatch(each -> each.processes() >= 1 && each.processes() <= ConsumerOptions.MAX_TEMPORARY);

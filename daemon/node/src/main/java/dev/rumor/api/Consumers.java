@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /// The requests of a [Session] about consumers. A host is the name of a member, `*` for all, or empty for this node.
-/// Requests that concern other members fail with [ErrorCode#NEEDS_UPGRADE] while one runs a release before 0.6.
 @NullMarked
 public interface Consumers {
 

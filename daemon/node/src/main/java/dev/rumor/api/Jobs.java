@@ -24,8 +24,7 @@ public interface Jobs {
     /// @param resumes whether the process has had an earlier stream
     CompletableFuture<NamedWatch> watch(String name, String prefix, long process, boolean resumes);
 
-    /// Returns the jobs of this client, and those whose keys it may get or set. Each member before release 0.6 has one
-    /// unknown job without a name.
+    /// Returns the jobs of this client, and those whose keys it may get or set.
     ///
     /// @param host see [Consumers]
     CompletableFuture<List<JobStatus>> list(String host);

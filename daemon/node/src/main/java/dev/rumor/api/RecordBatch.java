@@ -1,5 +1,7 @@
 package dev.rumor.api;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
@@ -31,17 +33,18 @@ public record RecordBatch(String startCursor, List<ReceivedRecord> records, Opti
     /// The records and the gap, with empty cursors; see [#pass].
     public Stream<ReadEvent> steps() {
         return Stream.concat(
-                records.stream().map(each -> new ReadEvent.Received(each, "")),
-                gap.stream().map(each -> new ReadEvent.Gap(each, "")));
+                records.stream().map(each -> RESULTS.received(each, "", "")),
+                gap.stream().map(each -> RESULTS.gap(each, "", "")));
     }
 
     /// Returns an event of [#steps] with the result of [CursorTracker#pass].
     public static ReadEvent pass(CursorTracker position, ReadEvent step, boolean allowsSuffix) {
         if (step instanceof ReadEvent.Received received) {
             RecordId id = received.record().id();
-            return new ReadEvent.Received(received.record(), position.pass(id.origin(), id.number(), allowsSuffix));
+            return RESULTS.received(
+                    received.record(), position.pass(id.origin(), id.number(), allowsSuffix), step.originKey());
         }
         RecordRange gap = ((ReadEvent.Gap) step).records();
-        return new ReadEvent.Gap(gap, position.pass(gap.first().origin(), gap.last(), allowsSuffix));
+        return RESULTS.gap(gap, position.pass(gap.first().origin(), gap.last(), allowsSuffix), step.originKey());
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.host;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
@@ -76,7 +78,7 @@ public final class ApiMapper {
     }
 
     public static ReceivedRecord record(StoredRecord record) {
-        return new ReceivedRecord(
+        return RESULTS.record(
                 id(record.origin(), record.number()),
                 record.topic(),
                 record.payload(),
@@ -110,7 +112,7 @@ public final class ApiMapper {
     /// Returns nothing if the node does not know which members have stored the record.
     public static Optional<Receipts> receipts(Message.StatusAnswer answer, int activeMembers) {
         return answer.isKnown()
-                ? Optional.of(new Receipts(answer.stored(), activeMembers, answer.missing()))
+                ? Optional.of(RESULTS.receipts(answer.stored(), activeMembers, answer.missing()))
                 : Optional.empty();
     }
 

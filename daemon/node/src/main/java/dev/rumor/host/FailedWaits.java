@@ -92,6 +92,6 @@ public final class FailedWaits {
 
     /// A command continues its wait after the restart of the daemon.
     private static boolean isFailure(List<ConsumerResult> results) {
-        return !Handling.areHandled(results) && !results.contains(ConsumerMessages.WAIT_CUT_SHORT);
+        return !Handling.areHandled(results) && results.stream().noneMatch(ConsumerResult::isCutShort);
     }
 }

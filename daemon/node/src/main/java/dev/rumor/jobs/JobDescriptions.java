@@ -50,10 +50,11 @@ public final class JobDescriptions {
         return new JobEntry(
                 MalformedException.printable(name, MAX_NAME_CHARACTERS),
                 rights.name(),
+                report.isWatch(),
                 ShortText.first(file, MAX_PATH_CHARACTERS),
                 isTemporary ? "" : ShortText.first(report.directory(), MAX_PATH_CHARACTERS),
                 limit(prefixes),
-                Optional.of(report.signers()).filter(all -> !report.file().isEmpty() && fits(all)),
+                Optional.of(report.signers()).filter(JobDescriptions::fits),
                 report.pacing(),
                 Lifespan.of(isTemporary));
     }
@@ -66,6 +67,7 @@ public final class JobDescriptions {
         return new JobEntry(
                 last.name(),
                 last.client(),
+                last.isWatch(),
                 last.file(),
                 last.directory(),
                 limit(prefixes),

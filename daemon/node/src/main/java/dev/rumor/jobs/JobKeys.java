@@ -1,5 +1,7 @@
 package dev.rumor.jobs;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.JobWatch;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
@@ -116,8 +118,7 @@ record JobKeys(ShownKeys shown, String cluster) {
         Predicate<StateRecordId> isReceived = receivedAt(cursor);
         return entries.filter(each -> isReceived.test(each.id()))
                 .max(Comparator.comparingLong(KeyEntry::timestamp))
-                .map(each ->
-                        new JobStatus.Change(id(each), Instant.ofEpochMilli(each.wallMillis()), message(each), false));
+                .map(each -> RESULTS.change(id(each), Instant.ofEpochMilli(each.wallMillis()), message(each), false));
     }
 
     private JobStatus.Change describe(JobReport.Write write) {
@@ -128,7 +129,7 @@ record JobKeys(ShownKeys shown, String cluster) {
                 .findAny()
                 .map(JobKeys::message)
                 .orElse("");
-        return new JobStatus.Change(write.id(), write.time(), message, write.isStaged());
+        return RESULTS.change(write.id(), write.time(), message, write.isStaged());
     }
 
     private static RecordId id(KeyEntry entry) {

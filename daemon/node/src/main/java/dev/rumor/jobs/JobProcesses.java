@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The processes of one job. A process that has crashed or lost its daemon still counts, so that another process of the
-/// job does not hide it. Those of release 0.6 have no id, and count only while they are connected.
+/// job does not hide it.
 final class JobProcesses {
 
     private final Map<Long, ProcessState> processes = new LinkedHashMap<>();
@@ -37,9 +37,7 @@ final class JobProcesses {
     ///
     /// @return whether more than its time has changed
     boolean reported(ClientProcess process, boolean hasResult) {
-        if (process.id() == 0) {
-            return false;
-        } else if (!processes.containsKey(process.id())) {
+        if (!processes.containsKey(process.id())) {
             starting.add(process.id());
         }
         ProcessState state = processes.computeIfAbsent(process.id(), _ -> new ProcessState(process));
@@ -70,7 +68,7 @@ final class JobProcesses {
 
     /// Whether the reports of this process count.
     boolean isActive(long id) {
-        return id == 0 || find(id).filter(each -> !each.isEnding()).isPresent();
+        return find(id).filter(each -> !each.isEnding()).isPresent();
     }
 
     /// Returns whether a process has ended. A silent one of a durable job is stuck instead.

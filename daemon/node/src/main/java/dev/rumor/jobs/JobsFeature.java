@@ -6,7 +6,6 @@ import dev.rumor.broadcasts.consumers.ConsumerFiles;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.broadcasts.consumers.ConsumerSaver;
 import dev.rumor.client.Pacing;
-import dev.rumor.host.Callback;
 import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.keys.replica.MemberEntries;
@@ -15,7 +14,6 @@ import dev.rumor.keys.watch.SerialExecutor;
 import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.keys.watch.StagedKeys;
 import dev.rumor.protocol.query.Question;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.rollout.JobRestarts;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.entries.SavedJob;
@@ -88,16 +86,6 @@ public final class JobsFeature implements NodeFeature {
             });
             saved.completeOnTimeout("", MAX_SAVE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
             return registry.entries().publish().runAfterBothAsync(saved, () -> {}, parts.node()::tryPost);
-        }
-
-        @Override
-        public CompletableFuture<Void> allowTemporary() {
-            CompletableFuture<Void> raised = new CompletableFuture<>();
-            parts.node()
-                    .tryPost(() -> parts.keys()
-                            .raiseVersion(
-                                    ClusterVersion.V0_7, Callback.of(raised::complete, raised::completeExceptionally)));
-            return raised;
         }
 
         @Override

@@ -145,7 +145,7 @@ final class LocalJob {
             processes.disconnected(last.process().id(), isByProgram);
         }
         mayHaveChanged |= hasUnreportedKeys || last != null && last.result().isBehind();
-        if (last != null && (entry.isOld() || !last.result().cursor().isEmpty())) {
+        if (last != null && !last.result().cursor().isEmpty()) {
             stoppedNanos = nanos.getAsLong();
             hasRun = true;
         }
@@ -163,9 +163,7 @@ final class LocalJob {
 
     /// See [dev.rumor.broadcasts.consumers.ConsumerRegistry.Local#running].
     List<SavedProcess> running() {
-        boolean hasOldProcess = reports().anyMatch(each -> each.process().id() == 0);
-        return Stream.concat(processes.running(), hasOldProcess ? Stream.of(SavedProcess.UNLISTED) : Stream.of())
-                .toList();
+        return processes.running().toList();
     }
 
     /// Whether several processes have run this durable job for longer than a take-over needs.
@@ -204,9 +202,7 @@ final class LocalJob {
     }
 
     Answer status() {
-        if (entry.isOld()) {
-            return new Answer(State.UNKNOWN.label(), "unknown: the job runs release 0.5", Optional.empty());
-        } else if (!isConnected() || processes.lacksOne()) {
+        if (!isConnected() || processes.lacksOne()) {
             return status(State.STOPPED, describeStop());
         } else if (reports().anyMatch(this::isSilent)) {
             return status(State.STUCK, "stuck: silent for more than a minute");
@@ -262,8 +258,6 @@ final class LocalJob {
             return result(ConsumerResult.State.WAITING, "ending");
         } else if (!isConnected()) {
             return result(ConsumerResult.State.STOPPED, describeStop());
-        } else if (entry.isOld()) {
-            return result(ConsumerResult.State.UNKNOWN, status().description());
         }
         Answer worst = resultOfDisconnected(contains);
         for (Report each : reports().toList()) {

@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -55,9 +54,6 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
 
         /// Saves and publishes the jobs soon.
         CompletableFuture<Void> changed();
-
-        /// Fails unless all members know temporary jobs.
-        CompletableFuture<Void> allowTemporary();
 
         /// See [ConsumerRegistry#isCurrent].
         boolean isCurrent(Known<JobEntry> own);
@@ -107,7 +103,6 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     synchronized List<SavedJob> save() {
         return new TreeMap<>(jobs)
                 .entrySet().stream()
-                        .filter(each -> !each.getValue().entry().isOld())
                         .map(each -> new SavedJob(
                                 each.getKey(),
                                 each.getValue().entry(),
@@ -120,12 +115,15 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         removed = listener;
     }
 
-    /// A durable job of an earlier data directory is not restored, because its member is gone.
+    /// A durable job of an earlier data directory is not restored, because its member is gone. A job without a file
+    /// cannot connect again.
     @Override
     public synchronized void adopt(List<Known<JobEntry>> entries) {
         for (Known<JobEntry> each : entries) {
             Lifespan lifespan = each.entry().lifespan();
-            if (!jobs.containsKey(id(each.name())) && (lifespan.isTemporary() || host.isCurrent(each))) {
+            if (!jobs.containsKey(id(each.name()))
+                    && !each.entry().lacksFile()
+                    && (lifespan.isTemporary() || host.isCurrent(each))) {
                 LocalJob job = new LocalJob(each.entry(), nanos);
                 jobs.put(id(each.name()), job);
                 if (lifespan.isTemporary()) {
@@ -153,19 +151,15 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     }
 
     synchronized boolean needsTicks() {
-        return jobs.values().stream()
-                .anyMatch(each -> each.entry().isOld() || each.processes.needsTicks(each.isTemporary()));
+        return jobs.values().stream().anyMatch(each -> each.processes.needsTicks(each.isTemporary()));
     }
 
-    /// Call this each second while the node is ready. A job of release 0.5 cannot say that its file is gone, so the
-    /// node
-    /// knows it only while it runs.
+    /// Call this each second while the node is ready.
     synchronized void tick() {
         boolean hasChanged = false;
         for (LocalJob each : jobs.values()) {
             hasChanged |= each.processes.tick(each.isTemporary());
         }
-        hasChanged |= jobs.values().removeIf(each -> each.entry().isOld() && each.isOverdue());
         if (drop((_, job) -> job.isTemporary() && job.processes.isEmpty(), "with its last process") || hasChanged) {
             host.changed();
         }
@@ -205,7 +199,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     /// The jobs that are no gates now, because they have ended, are refused, or cannot start.
     public synchronized List<JobWatch> stopped() {
         return jobs.values().stream()
-                .filter(each -> !each.isWatching() && !each.entry().isOld() && !each.hasEnded())
+                .filter(each -> !each.isWatching() && !each.hasEnded())
                 .map(each -> new JobWatch(each.entry().name(), each.entry().prefixes(), true))
                 .toList();
     }
@@ -213,7 +207,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     /// The problems of connected jobs are findings of [WatcherStates].
     public synchronized List<Finding> findings() {
         Stream<Finding> stopped = jobs.values().stream()
-                .filter(each -> each.isOverdue() && !each.entry().isOld())
+                .filter(LocalJob::isOverdue)
                 .map(each -> finding(
                         each.entry().name(),
                         each.describeStop(),
@@ -328,7 +322,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         private final Supplier<Rights> rights;
 
         private @Nullable JobReport report;
-        private ClientProcess process = ClientProcess.UNKNOWN;
+        /// Replaced by the first report.
+        private ClientProcess process = new ClientProcess(0, "", false);
         private String problem = "";
         private long reportNanos;
         private boolean isWatching;
@@ -340,9 +335,6 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         private @Nullable LocalJob job;
 
         private final CompletableFuture<Void> registered = new CompletableFuture<>();
-
-        /// Null until a temporary job has reported.
-        private @Nullable CompletableFuture<Void> allowed;
 
         private JobReport.Result searched = JobReport.Result.NONE;
 
@@ -397,7 +389,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
 
         private void update() {
             JobReport current = report;
-            if (current == null || !isLoaded || process.isTemporary() && !mayBeTemporary()) {
+            if (current == null || !isLoaded) {
                 return;
             }
             // The node can have forgotten a silent temporary job.
@@ -425,23 +417,6 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
             search(own, current.result(), entry);
         }
 
-        private boolean mayBeTemporary() {
-            if (allowed == null) {
-                allowed = host.allowTemporary();
-                allowed.whenCompleteAsync(
-                        (_, failure) -> {
-                            synchronized (LocalJobs.this) {
-                                if (failure != null) {
-                                    registered.completeExceptionally(failure);
-                                }
-                                update();
-                            }
-                        },
-                        searches);
-            }
-            return allowed.state() == Future.State.SUCCESS;
-        }
-
         /// A durable job still runs, and has a finding.
         private void refuse() {
             if (process.isTemporary()) {
@@ -459,14 +434,16 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         private @Nullable LocalJob findOrCreate(JobReport first) {
             Rights client = rights.get();
             String path = first.directory().isEmpty() ? first.file() : first.directory();
-            String place = first.isWatch() ? first.file() + first.prefixes() : process.isTemporary() ? "" : path;
+            String place = first.isWatch()
+                    ? JobEntry.STORED_FILE_OF_WATCH + first.prefixes()
+                    : process.isTemporary() ? "" : path;
             long ofClient = JobDescriptions.id(name, place, client.name());
             long shared = JobDescriptions.id(name, place);
             LocalJob other = jobs.get(shared);
             boolean isForeign = other != null
                     && !other.entry().client().equals(client.name())
                     && !other.entry().isReadableWith(client);
-            long id = first.file().isEmpty() ? ~ofClient : isForeign || jobs.containsKey(ofClient) ? ofClient : shared;
+            long id = isForeign || jobs.containsKey(ofClient) ? ofClient : shared;
             if (!jobs.containsKey(id) && jobs.size() < JobCodec.MAX_JOBS) {
                 jobs.put(
                         id,

@@ -248,8 +248,8 @@ public final class Rumor implements AutoCloseable {
     ///
     /// ```java
     /// rumor.subscribe(ReadOptions.after(cursor).topic("orders"), event -> {
-    ///     if (event instanceof ReadEvent.Received(ReceivedRecord record, String next)) {
-    ///         handle(record, next);
+    ///     if (event instanceof ReadEvent.Received received) {
+    ///         handle(received.record(), received.cursor());
     ///     }
     /// });
     /// ```

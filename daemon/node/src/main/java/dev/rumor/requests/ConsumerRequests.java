@@ -1,5 +1,7 @@
 package dev.rumor.requests;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.Consumers;
@@ -11,7 +13,6 @@ import dev.rumor.broadcasts.consumers.BatchResults;
 import dev.rumor.broadcasts.consumers.ClusterConsumers;
 import dev.rumor.broadcasts.consumers.ConsumerClient;
 import dev.rumor.broadcasts.consumers.LocalConsumers;
-import dev.rumor.broadcasts.consumers.MemberList;
 import dev.rumor.broadcasts.consumers.OriginTrust;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Attempt;
@@ -31,8 +32,8 @@ import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.records.Subscriptions;
+import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.LoggedRecord;
@@ -90,8 +91,8 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         ConsumerClient client = client(connection, () -> TopicRights.denialOfAll(rights(), options.topics()));
         return session.start(answer -> {
             Checks.allow(client.denial().get());
-            if (options.isTemporary() && connection.process().id() == 0) {
-                throw new NodeException(ErrorCode.INVALID, "a temporary consumer needs the id of its process");
+            if (connection.process().id() == 0) {
+                throw new NodeException(ErrorCode.INVALID, "a consumer needs the id of its process");
             }
             Runnable open = () -> local().open(options, client).whenComplete((stream, failure) -> {
                 if (failure != null) {
@@ -104,12 +105,6 @@ record ConsumerRequests(ClientSession session) implements Consumers {
             answer.runOnLoop(() -> {
                 if (local().exists(options.name(), connection.process().id())) {
                     open.run();
-                } else if (options.isTemporary()) {
-                    whenConsumersAreKnown(
-                            answer,
-                            () -> session.parts
-                                    .keys()
-                                    .raiseVersion(ClusterVersion.V0_7, answer.then(_ -> answer.runOnLoop(create))));
                 } else {
                     whenConsumersAreKnown(answer, create);
                 }
@@ -192,10 +187,6 @@ record ConsumerRequests(ClientSession session) implements Consumers {
             List<Part> parts = byTopic(batch);
             parts.forEach(_ -> session.parts.consumers().admit(answer, true));
             whenConsumersAreKnown(answer, () -> {
-                MemberList members = cluster().members().requireRelease06();
-                if (parts.size() < draft.count()) {
-                    members.requireRelease07("asking the members about a batch");
-                }
                 Callback<Acknowledgement> stored = answer.then(result -> awaitAll(result, parts, deadline, answer));
                 answer.onCancel(session.parts.handler().broadcast(draft, Wait.local(), stored)::cancel);
             });
@@ -241,7 +232,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     private void endWait(RecordId id, List<ConsumerResult> results, Answer<Handling> answer) {
         session.parts.handler().failedWaits().consumersAnswered(results);
-        answer.succeeded(new Handling(id, results));
+        answer.succeeded(RESULTS.handling(id, results));
     }
 
     /// @param isVerified whether the node knows that the record has this topic
@@ -259,7 +250,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         answer.onCancel(
                 deadline.isPresent()
                         ? cluster().await(record, deadline.getAsLong(), results -> endWait(id, results, answer))
-                        : cluster().examine(record, results -> answer.succeeded(new Handling(id, results))));
+                        : cluster().examine(record, results -> answer.succeeded(RESULTS.handling(id, results))));
     }
 
     @Override
@@ -299,7 +290,6 @@ record ConsumerRequests(ClientSession session) implements Consumers {
                                 "permission denied: client '" + rights().name()
                                         + "' may neither read nor write the topic of this record");
                     }
-                    cluster().members().requireRelease06();
                     collect(
                             subject,
                             record.map(StoredRecord::timeMillis).orElse(Long.MAX_VALUE),
@@ -312,7 +302,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     /// Only a wait concerns the jobs of a write, because they have no result for a single record.
     private void awaitJobs(RecordId id, Run run, OptionalLong deadline, Answer<Handling> answer) {
         if (deadline.isEmpty()) {
-            answer.succeeded(new Handling(id, List.of()));
+            answer.succeeded(RESULTS.handling(id, List.of()));
             return;
         }
         List<String> keys = new ArrayList<>();
@@ -344,43 +334,39 @@ record ConsumerRequests(ClientSession session) implements Consumers {
                         keys,
                         Optional.empty(),
                         deadline.getAsLong(),
-                        results -> answer.succeeded(new Handling(id, results))))));
+                        results -> answer.succeeded(RESULTS.handling(id, results))))));
     }
 
     // --- lists and removals
 
-    /// Members before release 0.6 would not answer.
-    private void requireRelease06(String host) {
-        if (!host.isEmpty() && !host.equals(session.localHost().name())) {
-            cluster().members().requireRelease06();
-        }
-    }
-
     @Override
     public CompletableFuture<List<ConsumerStatus>> list(String host) {
-        return ask(answer -> {
-            requireRelease06(host);
-            cluster()
-                    .list(
-                            host,
-                            this::maySee,
-                            all -> answer.succeeded(
-                                    all.stream().map(ConsumerRequests::status).toList()));
-        });
+        return ask(answer -> cluster()
+                .list(
+                        host,
+                        this::maySee,
+                        all -> answer.succeeded(
+                                all.stream().map(ConsumerRequests::status).toList())));
     }
 
     private static ConsumerStatus status(ClusterConsumers.Listed<ConsumerEntry, ConsumerStatus> listed) {
-        Optional<ConsumerStatus> own = listed.state();
-        return new ConsumerStatus(
-                listed.host(),
-                listed.name(),
-                listed.entry().client(),
-                listed.entry().topics().patterns(),
-                own.map(ConsumerStatus::state).orElse(ConsumerStatus.State.UNKNOWN),
-                own.map(ConsumerStatus::description).orElse(listed.silence()),
-                own.map(ConsumerStatus::lag).orElse(OptionalLong.empty()),
-                own.flatMap(ConsumerStatus::lastFailure),
-                listed.entry().expiry());
+        // The registry decides who may see a consumer, so the answer of a member cannot replace the fields of its
+        // entry.
+        ConsumersReply.Status.Builder status = listed.entry().toStatus(listed.host(), listed.name());
+        listed.state()
+                .map(RESULTS::message)
+                .ifPresentOrElse(
+                        own -> status.mergeFrom(own.toBuilder()
+                                .clearHost()
+                                .clearName()
+                                .clearClient()
+                                .clearTopics()
+                                .clearExpiryMs()
+                                .clearTemporary()
+                                .build()),
+                        () -> status.setState(ConsumerStatus.State.UNKNOWN.label())
+                                .setDescription(listed.silence()));
+        return RESULTS.status(status.build());
     }
 
     private boolean maySee(ConsumerEntry entry) {
@@ -398,7 +384,6 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         }
         return ask(answer -> {
             Checks.parse(() -> ConsumerOptions.checkName(name));
-            requireRelease06(host);
             cluster()
                     .remove(
                             name,

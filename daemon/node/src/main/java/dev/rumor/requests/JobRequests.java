@@ -1,13 +1,13 @@
 package dev.rumor.requests;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.Jobs;
 import dev.rumor.api.NamedWatch;
 import dev.rumor.api.NodeException;
 import dev.rumor.broadcasts.consumers.ClusterConsumers;
-import dev.rumor.broadcasts.consumers.MemberList;
 import dev.rumor.client.ClientProcess;
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
@@ -22,9 +22,9 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.jobs.JobsFeature;
 import dev.rumor.keys.history.RequestChanges;
+import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.frame.MalformedException;
-import dev.rumor.wire.questions.ConsumerCodec;
 import dev.rumor.wire.questions.JobCodec;
 import java.time.Duration;
 import java.util.Comparator;
@@ -41,8 +41,6 @@ import org.jspecify.annotations.NullMarked;
 /// The requests of one client about jobs.
 @NullMarked
 record JobRequests(ClientSession session) implements Jobs {
-
-    private static final String OLD_HOST = "unknown: the host runs a release before 0.6";
 
     private Rights rights() {
         return session.keys.client().rights();
@@ -78,29 +76,16 @@ record JobRequests(ClientSession session) implements Jobs {
 
     @Override
     public CompletableFuture<List<JobStatus>> list(String host) {
-        return ask(answer -> {
-            List<JobStatus> old = oldHosts(host)
-                    .map(each -> new JobStatus(each, "", "", ConsumerStatus.State.UNKNOWN, OLD_HOST, Optional.empty()))
-                    .toList();
-            feature()
-                    .cluster()
-                    .list(
-                            host,
-                            this::maySee,
-                            all -> answer.succeeded(Stream.concat(all.stream().map(this::status), old.stream())
-                                    .sorted(Comparator.comparing(JobStatus::host)
-                                            .thenComparing(JobStatus::name)
-                                            .thenComparing(JobStatus::directory))
-                                    .toList()));
-        });
-    }
-
-    /// The jobs of these members are unknown.
-    private Stream<String> oldHosts(String host) {
-        MemberList members = feature().cluster().members();
-        return members.byName().keySet().stream()
-                .filter(feature().cluster().selectHosts(host, members))
-                .filter(members::isBeforeRelease06);
+        Comparator<JobStatus> order = Comparator.comparing(JobStatus::host)
+                .thenComparing(JobStatus::name)
+                .thenComparing(JobStatus::directory);
+        return ask(answer -> feature()
+                .cluster()
+                .list(
+                        host,
+                        this::maySee,
+                        all -> answer.succeeded(
+                                all.stream().map(this::status).sorted(order).toList())));
     }
 
     private JobStatus status(ClusterConsumers.Listed<JobEntry, JobCodec.Answer> job) {
@@ -108,13 +93,14 @@ record JobRequests(ClientSession session) implements Jobs {
                 .orElseGet(() ->
                         new JobCodec.Answer(ConsumerStatus.State.UNKNOWN.label(), job.silence(), Optional.empty()));
         boolean hasDetails = maySeeDetails(job.entry());
-        return new JobStatus(
-                job.host(),
-                job.entry().name(),
-                hasDetails ? job.entry().directory() : "",
-                ConsumerMessages.state(state.state()),
-                hasDetails ? state.description() : state.state(),
-                state.installed().filter(_ -> hasDetails));
+        JobsReply.Job.Builder status = JobsReply.Job.newBuilder()
+                .setHost(job.host())
+                .setName(job.entry().name())
+                .setDirectory(hasDetails ? job.entry().directory() : "")
+                .setState(state.state())
+                .setDescription(hasDetails ? state.description() : state.state());
+        state.installed().filter(_ -> hasDetails).map(RESULTS::message).ifPresent(status::setInstalled);
+        return RESULTS.job(status.build());
     }
 
     private boolean maySee(JobEntry job) {
@@ -153,17 +139,7 @@ record JobRequests(ClientSession session) implements Jobs {
         NavigableSet<String> sorted = new TreeSet<>(keys);
         Predicate<JobEntry> isAffected = job -> prefix.filter(job::usesKeysIn).isPresent()
                 || job.prefixes().stream().anyMatch(each -> hasKeyIn(sorted, each));
-        List<ConsumerResult> old = oldHosts(ConsumerCodec.Listing.ALL_HOSTS)
-                .map(each -> new ConsumerResult(each, "", ConsumerResult.State.UNKNOWN, OLD_HOST, Optional.empty()))
-                .toList();
-        return feature()
-                .cluster()
-                .await(
-                        feature().awaited(isAffected, this::maySeeDetails),
-                        deadline,
-                        results -> counted.accept(Stream.concat(results.stream(), old.stream())
-                                .sorted(Comparator.comparing(ConsumerResult::host))
-                                .toList()));
+        return feature().cluster().await(feature().awaited(isAffected, this::maySeeDetails), deadline, counted);
     }
 
     private static boolean hasKeyIn(NavigableSet<String> keys, String prefix) {

@@ -193,7 +193,7 @@ final class NodeRestartHost implements RestartHost {
     Set<String> members(String service, MemberList members) {
         return hosts(service).stream()
                 .map(TurnRule.Host::name)
-                .filter(host -> (host.equals(name) || members.contains(host)) && !members.isBeforeRelease06(host))
+                .filter(host -> host.equals(name) || members.contains(host))
                 .collect(Collectors.toSet());
     }
 

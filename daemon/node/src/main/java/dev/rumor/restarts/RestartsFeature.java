@@ -301,7 +301,7 @@ public final class RestartsFeature implements NodeFeature {
         if (hosts.isEmpty()) {
             throw new NodeException(
                     ErrorCode.NOT_KNOWN,
-                    "no member with release 0.6 runs the service " + MalformedException.quote(service)
+                    "no member runs the service " + MalformedException.quote(service)
                             + "; 'rumor service list' shows the names");
         }
         Set<String> present = hosts.stream()

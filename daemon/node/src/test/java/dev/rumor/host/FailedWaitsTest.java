@@ -1,11 +1,12 @@
 package dev.rumor.host;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.host.FailedWaits.Kind;
+import dev.rumor.proto.client.v2.HandlingReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -64,8 +65,11 @@ class FailedWaitsTest {
 
     @Test
     void aWaitThatTheStopOfTheDaemonEndsIsNoFailure() {
-        begin("ci", "web/a").accept(List.of(ConsumerMessages.WAIT_CUT_SHORT));
-        waits.consumersAnswered(List.of(ConsumerMessages.WAIT_CUT_SHORT));
+        begin("ci", "web/a")
+                .accept(List.of(RESULTS.result(
+                        HandlingReply.Result.newBuilder().setCutShort(true).build())));
+        waits.consumersAnswered(List.of(RESULTS.result(
+                HandlingReply.Result.newBuilder().setCutShort(true).build())));
         assertThat(countLater()).isZero();
         assertThat(waits.count(Kind.CONSUMERS)).isZero();
     }
@@ -81,7 +85,7 @@ class FailedWaitsTest {
 
     private static List<ConsumerResult> results(State... states) {
         return Stream.of(states)
-                .map(state -> new ConsumerResult("n1", "web", state, state.label(), Optional.empty()))
+                .map(state -> RESULTS.result("n1", "web", state, state.label()))
                 .toList();
     }
 }

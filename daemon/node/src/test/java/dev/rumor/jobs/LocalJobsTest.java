@@ -1,5 +1,6 @@
 package dev.rumor.jobs;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.JobConnection;
@@ -9,10 +10,10 @@ import dev.rumor.client.Finding;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobReport.Result;
-import dev.rumor.client.JobStatus;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.security.Rights;
 import dev.rumor.keys.replica.MemberEntries;
+import dev.rumor.proto.entries.v1.JobValue;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.questions.JobCodec;
@@ -34,6 +35,8 @@ class LocalJobsTest {
     private static final Result APPLIED = Result.of("cursor", "");
     private static final Rights PROXY = rights("proxy", "get web/");
 
+    private static final ClientProcess PROCESS = new ClientProcess(1, "", false);
+
     private final AtomicLong clock = new AtomicLong();
     private final LocalJobs jobs =
             new LocalJobs("n1", new Node(), clock::get, () -> null, _ -> {}, NOPLogger.NOP_LOGGER);
@@ -47,11 +50,6 @@ class LocalJobsTest {
 
         @Override
         public CompletableFuture<Void> changed() {
-            return CompletableFuture.completedFuture(null);
-        }
-
-        @Override
-        public CompletableFuture<Void> allowTemporary() {
             return CompletableFuture.completedFuture(null);
         }
 
@@ -71,7 +69,7 @@ class LocalJobsTest {
 
     private JobConnection connect(String name, Rights rights, JobReport report) {
         JobConnection connection = jobs.connect(name, () -> rights);
-        connection.report(report, ClientProcess.UNKNOWN, "");
+        connection.report(report, PROCESS, "");
         return connection;
     }
 
@@ -127,9 +125,8 @@ class LocalJobsTest {
             boolean gotKeys, boolean isBehind, boolean isKnown) {
         JobConnection connection = run("web", PROXY);
         LocalJob job = jobs.map(each -> each).values().iterator().next();
-        job.setInstalled(Optional.of(new JobStatus.Change(new RecordId("n1~k3f9x2", 1), Instant.EPOCH, "", false)));
-        connection.report(
-                report("web", new Result("cursor", "", Optional.empty(), isBehind, false)), ClientProcess.UNKNOWN, "");
+        job.setInstalled(Optional.of(RESULTS.change(new RecordId("n1~k3f9x2", 1), Instant.EPOCH, "", false)));
+        connection.report(report("web", new Result("cursor", "", Optional.empty(), isBehind, false)), PROCESS, "");
         if (gotKeys) {
             connection.keysSent();
         }
@@ -168,13 +165,11 @@ class LocalJobsTest {
     @Test
     void editedFilesAreNotHandledButAnOmittedInstanceIs() {
         JobConnection connection = run("web", PROXY);
-        connection.report(report("web", APPLIED), ClientProcess.UNKNOWN, "another program has changed a file");
+        connection.report(report("web", APPLIED), PROCESS, "another program has changed a file");
         assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("failing");
 
         connection.report(
-                report("web", new Result("cursor", "", Optional.empty(), false, true)),
-                ClientProcess.UNKNOWN,
-                "left out n7");
+                report("web", new Result("cursor", "", Optional.empty(), false, true)), PROCESS, "left out n7");
         assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("handled");
     }
 
@@ -214,22 +209,22 @@ class LocalJobsTest {
                         new JobFiles.Definition("/jobs/invalid.toml", Optional.empty(), false),
                         new JobFiles.Definition("/jobs/moved.toml", Optional.of("/srv/moved"), false)));
 
-        assertThat(jobs.retain("proxy", files, ClientProcess.UNKNOWN).join()).isFalse();
+        assertThat(jobs.retain("proxy", files, PROCESS).join()).isFalse();
         assertThat(names()).containsExactly("elsewhere", "foreign", "invalid", "kept", "running");
         running.close("", true);
-        assertThat(jobs.retain("proxy", files, ClientProcess.UNKNOWN).join()).isTrue();
+        assertThat(jobs.retain("proxy", files, PROCESS).join()).isTrue();
         assertThat(names()).doesNotContain("running");
     }
 
     @Test
-    void aJobOfRelease05IsUnknownAndEndsWithItsProcess() {
-        JobConnection old = connect("web", PROXY, new JobReport("", "", List.of("web/"), List.of(), Result.NONE));
-        assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("unknown");
+    void theStoredFormOfAWatchHasADashForItsFile() throws Exception {
+        connect("flags", PROXY, JobReport.ofWatch("web/", Result.NONE));
+        JobEntry entry = jobs.entries().get(LocalJobs.name(JobDescriptions.id("flags", "-[web/]")));
 
-        old.close("", true);
-        pass(10);
-        assertThat(jobs.findings()).isEmpty();
-        assertThat(names()).isEmpty();
+        assertThat(entry.isWatch()).isTrue();
+        assertThat(entry.file()).isEmpty();
+        assertThat(JobValue.parseFrom(entry.encode()).getFile()).isEqualTo("-");
+        assertThat(JobEntry.decode(entry.encode())).contains(entry);
     }
 
     @Test
@@ -238,8 +233,8 @@ class LocalJobsTest {
         for (int k = 0; k <= JobCodec.MAX_JOBS; k++) {
             connect("j" + k, PROXY, report("j" + k, failed));
         }
-        var change = new JobStatus.Change(
-                new RecordId("n".repeat(64) + "~k3f9x2", 1), Instant.now(), "😀".repeat(300), false);
+        var change =
+                RESULTS.change(new RecordId("n".repeat(64) + "~k3f9x2", 1), Instant.now(), "😀".repeat(300), false);
         byte[] answer = JobCodec.encodeAnswers(
                 jobs.map(job -> {
                     job.setInstalled(Optional.of(change));

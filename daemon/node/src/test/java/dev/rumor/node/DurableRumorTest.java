@@ -90,8 +90,8 @@ class DurableRumorTest {
         List<String> records = new CopyOnWriteArrayList<>();
         node.ready().join();
         node.subscribe(ReadOptions.start(), each -> {
-            if (each instanceof ReadEvent.Received(ReceivedRecord record, String cursor)) {
-                records.add(record.text().orElseThrow());
+            if (each instanceof ReadEvent.Received received) {
+records.add(received.record().text().orElseThrow());
             }
         });
         await().until(() -> records.size() == count);

@@ -12,9 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.api.NewRecord;
-import dev.rumor.api.Principal;
-import dev.rumor.api.Session;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
@@ -32,9 +29,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.Token;
-import dev.rumor.protocol.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,48 +211,6 @@ class HandledTest {
         assertThat(states(node, id)).isEmpty();
         assertThat(states(node, node.set("key", new byte[0]).join())).isEmpty();
         assertFails(() -> states(node, new RecordId("n9~000001", 1)), ErrorCode.NOT_KNOWN, "does not have the record");
-    }
-
-    @Test
-    void aMemberOfAnEarlierReleaseIsNamedAndLocalConsumersStillWork() throws IOException {
-        Rumor node = nodes.start("n1");
-        try (TestNodes older = new TestNodes((settings, observer) ->
-                        Rumor.start(Config.of(settings), observer, own -> ofRelease("0.5.0", own)));
-                RecordConsumer purge = node.consume(PURGE)) {
-            older.start("old", Map.of("seeds", TestNodes.address(node)));
-            await().until(() -> node.members().size() == 2);
-
-            assertFails(() -> broadcast(node, MINUTE).join(), ErrorCode.NEEDS_UPGRADE, "upgrade old");
-            assertFails(() -> node.consumers("*").join(), ErrorCode.NEEDS_UPGRADE, "upgrade old");
-            RecordId id = send(node, "cache.pages", "the only record");
-            assertThat(handle(purge)).isEqualTo("the only record");
-            assertFails(() -> states(node, id), ErrorCode.NEEDS_UPGRADE, "upgrade old");
-            assertThat(status(node).state()).isEqualTo(ConsumerStatus.State.RUNNING);
-        }
-    }
-
-    private record Client(Rights rights, boolean isOnThisHost, String address) implements Principal {}
-
-    @Test
-    void aWaitForABatchNamesAMemberOfRelease06() throws IOException {
-        Rumor node = nodes.start("n1");
-        try (TestNodes older = new TestNodes(
-                (settings, observer) -> Rumor.start(Config.of(settings), observer, own -> ofRelease("0.6.0", own)))) {
-            older.start("old", Map.of("seeds", TestNodes.address(node)));
-            await().until(() -> node.members().size() == 2);
-
-            NewRecord record = new NewRecord("cache.pages", new byte[0]);
-            Session session = node.host().api().open(new Client(Rights.ALL, true, "test"), MINUTE);
-            assertThat(session.broadcastHandled(List.of(record, record), MINUTE))
-                    .failsWithin(MINUTE)
-                    .withThrowableThat()
-                    .withMessageContaining("needs release 0.7 on all of them: upgrade old");
-        }
-    }
-
-    private static Settings ofRelease(String release, Settings own) {
-        return Settings.of(own.name(), own.cluster(), own.addresses(), true, release)
-                .withForgetAfter(true, own.forgetAfter());
     }
 
     @Test

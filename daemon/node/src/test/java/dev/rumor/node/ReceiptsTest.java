@@ -1,5 +1,6 @@
 package dev.rumor.node;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -37,7 +38,7 @@ class ReceiptsTest {
                 rumor.broadcast("orders", PAYLOAD, Wait.all(MINUTE)).join();
         assertThat(result.reached()).isTrue();
         Receipts receipts = rumor.receipts(result.first());
-        assertThat(receipts).isEqualTo(new Receipts(3, 3, List.of()));
+        assertThat(receipts).isEqualTo(RESULTS.receipts(3, 3, List.of()));
         RecordId unknown = new RecordId("n9~000001", 1);
         assertThatThrownBy(() -> rumor.receipts(unknown))
                 .isInstanceOf(RumorException.class)

@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -151,15 +150,8 @@ class TemporaryConsumersTest {
         CompletableFuture<Handling> waiting = broadcast(node);
         workers.forEach(TestConsumers::handle);
         assertThat(waiting.join().isHandled()).isTrue();
-        assertThat(waiting.join().consumers()).hasSize(ConsumerOptions.MAX_TEMPORARY);
-        assertThat(waiting.join().consumers().stream().distinct()).hasSize(200);
+        assertThat(Handling.handledProcesses(waiting.join().consumers())).isEqualTo(ConsumerOptions.MAX_TEMPORARY);
+        assertThat(waiting.join().consumers()).hasSize(200);
         work(node, ConsumerOptions.of("durable"));
-    }
-
-    @Test
-    void itNeedsAClusterWhoseMembersAllKnowIt() throws IOException {
-        Rumor node = nodes.start("n1", Map.of("max-cluster-version", "0.6"));
-        assertFails(() -> work(node, CACHE), ErrorCode.NEEDS_UPGRADE, "0.7");
-        assertThat(node.consumers("*").join()).isEmpty();
     }
 }

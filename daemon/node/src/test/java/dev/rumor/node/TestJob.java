@@ -124,7 +124,7 @@ public final class TestJob implements AutoCloseable {
     }
 
     private JobReport describe(JobReport.Result result) {
-        return new JobReport(
+        return new JobReport(false, 
                 "/jobs/" + name + ".toml",
                 directory,
                 List.of(prefix),

@@ -258,7 +258,7 @@ class RestartRequestsTest {
     }
 
     private List<String> findings() {
-        JobReport report = new JobReport(
+        JobReport report = new JobReport(false, 
                 "/job.toml",
                 "",
                 List.of("a/"),
@@ -266,7 +266,7 @@ class RestartRequestsTest {
                 JobReport.Result.NONE,
                 Optional.of(pacing()),
                 JobReport.Activity.IDLE);
-        jobsWith(n1, "admin").connect("job").orElseThrow().report(report, ClientProcess.UNKNOWN, "");
+        jobsWith(n1, "admin").connect("job").orElseThrow().report(report, ClientProcess.create("", false), "");
         try (RumorClient client = TestJob.connect(n1)) {
             return client.doctor().findings().stream().map(Finding::message).toList();
         }

@@ -87,11 +87,8 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
             throw HttpError.invalid("a temporary consumer ends with its process, so it has no 'expire'");
         }
         ConsumerOptions options = HttpError.parse(() -> {
-            ConsumerOptions plain = new ConsumerOptions(
-                    name,
-                    RecordEndpoint.topics(request),
-                    request.parameter("from").orElse(ReadOptions.now().from()),
-                    Optional.empty());
+            ConsumerOptions plain = ConsumerOptions.of(name, RecordEndpoint.topics(request))
+                    .from(request.parameter("from").orElse(ReadOptions.now().from()));
             return isTemporary
                     ? plain.temporary()
                     : request.parameter("expire")

@@ -115,7 +115,6 @@ paths:
           in: query
           description: |
             As for `POST /v1/broadcast`, for all records. With `handled`, the batch has at most 64 different topics.
-            If a topic occurs twice, `handled` also needs release 0.7 on all members.
           schema: { type: string, pattern: "^(local|majority|all|handled|[0-9]{1,5})$", default: local }
         - { $ref: "#/components/parameters/within" }
       requestBody:
@@ -716,8 +715,7 @@ paths:
       summary: Ask the members for the states of their consumers.
       description: |
         A client sees its own consumers, and those of the topics that it may read or write. A silent member delays the
-        response by a few seconds. While a member runs a release before 0.6, only the consumers of this node are
-        available, and other requests get 503 with the code `needs_upgrade`.
+        response by a few seconds.
       parameters:
         - name: host
           in: query
@@ -747,8 +745,7 @@ paths:
       summary: Ask the members which change each job has installed.
       description: |
         A client sees its own jobs, and those whose keys it may get or set. The directory, the change and the reason of
-        a failure need the right to get all sources of the job. A member before release 0.6 has one unknown job with an
-        empty name. A silent member delays the response by a few seconds.
+        a failure need the right to get all sources of the job. A silent member delays the response by a few seconds.
       parameters:
         - name: host
           in: query
@@ -2678,7 +2675,10 @@ components:
           description: >-
             running, stuck if a record has waited for a minute, failing, stopped, or unknown if its host is silent or
             has left. A temporary consumer has the state of its worst process. Later releases can add states.
-        description: { type: string, description: The state for people. A warning can follow., examples: [stopped for 2 h] }
+        description: { type: string, description: The state for people., examples: [stopped for 2 h] }
+        warning: { type: string, description: A problem of the senders that it trusts. }
+        processes: { type: integer, description: "The processes of a temporary consumer, if they are known." }
+        processes_in_state: { type: integer, description: Those of them that have its state. }
         needs_attention: { type: boolean, description: "It is stuck, failing, or stopped while records wait for it." }
         temporary: { type: boolean, description: It ends with its last process. }
         lag:
@@ -2724,18 +2724,18 @@ components:
         hosts: { type: integer, description: The hosts that have a consumer of the record. }
         handled_hosts: { type: integer, description: The hosts on which each consumer has handled it. }
         processes:
-          description: The results with the state `handled`. Each process of a temporary consumer or job has its own.
+          description: The sum of `processes` of all results.
           type: integer
         consumers:
           type: array
           items:
             type: object
-            required: [host, name, state, description]
+            required: [host, name, state, description, processes]
             properties:
               host:
                 description: >-
                   Empty, like `name`, in a result with the state unknown which says that too few members have confirmed
-                  this node's list of consumers, or that a topic of a batch has no consumer.
+                  this node's list of consumers, that a topic of a batch has no consumer, or that the node has stopped.
                 type: string
                 pattern: "^[A-Za-z0-9._-]{0,64}$"
               name: { type: string }
@@ -2745,6 +2745,9 @@ components:
                   handled, waiting, failing, stopped, failed, skipped, lost, removed or unknown. Later releases can add
                   states.
               description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
+              processes: { type: integer, description: The processes that have handled it; 0 in each other state. }
+              ended: { type: boolean, description: Present if it is handled only because all processes have ended. }
+              cut_short: { type: boolean, description: Present if the node has stopped during the wait. Wait again. }
               reply: { type: string, description: Only for a client that may read the topic. }
             additionalProperties: true
       additionalProperties: true

@@ -1,5 +1,6 @@
 package dev.rumor.acceptance;
 
+import dev.rumor.node.AssembledNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -23,8 +24,6 @@ import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.node.AssembledNode;
-import dev.rumor.node.EarlierRelease;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;
@@ -205,20 +204,15 @@ class DashboardIT {
         absent.close();
         first.consume(ConsumerOptions.of("idle", "<b>\u202enews")).close();
         first.consume(ConsumerOptions.of("reindex", "cache.pages", "search.*")).close();
-        DaemonNode mixed = start("m1", Map.of("http", "127.0.0.1:0"));
-        mixed.rumor().consume(ConsumerOptions.of("local")).close();
-        try (TestNodes older = EarlierRelease.nodes("0.5.0");
-                RecordConsumer _ = first.consume(ConsumerOptions.of("audit", "orders.*"));
+        try (RecordConsumer _ = first.consume(ConsumerOptions.of("audit", "orders.*"));
                 RecordConsumer purge = first.consume(ConsumerOptions.of("purge", "cache.*"))) {
-            older.start("old", mixed.rumor());
             first.broadcast("cache.pages", new byte[0]).join();
             purge.acknowledge(purge.next(), Outcome.retrying("<img src=x>\u202e exit code 1"));
             purge.flush();
-            await().until(() -> mixed.rumor().members().size() == 2
-                    && first.consumers("").join().stream()
-                                    .filter(ConsumerStatus::needsAttention)
-                                    .count()
-                            == 2);
+            await().until(() -> first.consumers("").join().stream()
+                            .filter(ConsumerStatus::needsAttention)
+                            .count()
+                    == 2);
             TestJob.set(first, "web/a", "<i>4f2a9c1");
             try (TestJob one = new TestJob(first, "nginx", "web/").in("/one");
                     TestJob other = new TestJob(first, "nginx", "web/").in("/other");
@@ -228,7 +222,7 @@ class DashboardIT {
                 failing.fail("check: <b>exit code 1");
                 Files.createDirectories(SCREENSHOTS);
 
-                browser.check("consumers.mjs", url(server), SCREENSHOTS, url(mixed));
+                browser.check("consumers.mjs", url(server), SCREENSHOTS);
             }
         }
     }

@@ -1,11 +1,11 @@
 package dev.rumor.acceptance;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.Member;
-import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Status;
@@ -50,7 +50,7 @@ class ReceiptsIT {
             stopped.signal("CONT");
             await("everything committed")
                     .until(() -> client.status().logs().stream().allMatch(Status.Log::isCommitted));
-            assertThat(client.receipts(missed)).isEqualTo(new Receipts(5, 5, List.of()));
+            assertThat(client.receipts(missed)).isEqualTo(RESULTS.receipts(5, 5, List.of()));
             broadcast(cluster, "all", "after");
             try (Program six = cluster.get(0).startCommand("broadcast", "--wait", "6", "six")) {
                 assertThat(six.exitCode()).isEqualTo(1);

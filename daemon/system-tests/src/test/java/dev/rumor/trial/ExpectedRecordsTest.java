@@ -1,5 +1,6 @@
 package dev.rumor.trial;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ReceivedRecord;
@@ -107,7 +108,7 @@ class ExpectedRecordsTest {
     }
 
     private static ReceivedRecord record(long idNumber, int number) {
-        return new ReceivedRecord(id(idNumber), "", ExpectedRecords.payload(CLIENT, number), Instant.EPOCH);
+        return RESULTS.record(id(idNumber), "", ExpectedRecords.payload(CLIENT, number), Instant.EPOCH);
     }
 
     private static RecordId id(long number) {

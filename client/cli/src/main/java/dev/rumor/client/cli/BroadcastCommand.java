@@ -227,7 +227,7 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
         try (ReconnectingClient sender = connect()) {
             var broadcaster = new LineBroadcaster(sender, topic, wait, lines, RESTART_TIME);
-            return handled.get().sendLines(lines, broadcaster, this::reportFailure);
+            return handled.get().sendLines(broadcaster, this::reportFailure);
         }
     }
 

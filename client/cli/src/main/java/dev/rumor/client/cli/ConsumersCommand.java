@@ -41,9 +41,10 @@ public final class ConsumersCommand implements Callable<Integer> {
         "'rumor doctor' reports a failed or lost record for a day. 'rumor consumers dismiss NAME' ends this finding.",
         "",
         "With --json, prints an object with the key consumers: an array of objects with host, name, client, topics, "
-                + "state, description, needs_attention, temporary and, if known, lag, expiry_ms and last_failure. The "
-                + "key jobs has objects with host, name, directory, state, description, needs_attention and, if known, "
-                + "installed. After remove, the key is removed_on, and after dismiss, dismissed_on.",
+                + "state, description, needs_attention, temporary and, if known, lag, expiry_ms, last_failure, "
+                + "warning, processes and processes_in_state. The key jobs has objects with host, name, directory, "
+                + "state, description, needs_attention and, if known, installed. After remove, the key is removed_on, "
+                + "and after dismiss, dismissed_on.",
         ""
     };
 
@@ -140,16 +141,14 @@ public final class ConsumersCommand implements Callable<Integer> {
                 : host.equals("*") ? "any host" : host;
     }
 
-    /// Jobs run during an upgrade too, so a member of release 0.5 hides only the consumers.
     private void list(RumorClient client, String hosts) {
         List<JobStatus> jobs = client.jobs(hosts);
+        List<ConsumerStatus> consumers = client.consumers(hosts);
         if (json) {
-            stdio.out().println(ConsumerJson.withJobs(ConsumerJson.consumers(client.consumers(hosts)), jobs));
+            stdio.out().println(ConsumerJson.withJobs(ConsumerJson.consumers(consumers), jobs));
             return;
         }
         JobPrinter.print(jobs, stdio.out());
-        stdio.out().flush();
-        List<ConsumerStatus> consumers = client.consumers(hosts);
         if (!jobs.isEmpty() && !consumers.isEmpty()) {
             stdio.out().println("");
         }
@@ -162,10 +161,8 @@ public final class ConsumersCommand implements Callable<Integer> {
         Table table = new Table().row("HOST", "NAME", "TOPICS", "STATE", "LAG", "LAST FAILURE");
         Set<String> warnings = new LinkedHashSet<>();
         for (ConsumerStatus each : consumers) {
-            String[] description = each.description().split(ConsumerMessages.WARNING, 2);
-            if (description.length > 1) {
-                warnings.add("warning: " + each.name() + ": " + TerminalText.escape(description[1]));
-            }
+            each.warning()
+                    .ifPresent(text -> warnings.add("warning: " + each.name() + ": " + TerminalText.escape(text)));
             table.row(
                     each.host(),
                     each.name(),
@@ -175,7 +172,7 @@ public final class ConsumersCommand implements Callable<Integer> {
                                     .map(topic -> topic.isEmpty() ? "''" : topic)
                                     .toList()),
                     // The description of a failing consumer would repeat the last column.
-                    each.state() == ConsumerStatus.State.FAILING ? each.state().label() : description[0],
+                    each.state() == ConsumerStatus.State.FAILING ? each.state().label() : each.description(),
                     each.lag().isPresent() ? Quantity.number(each.lag().getAsLong()) : "unknown",
                     each.lastFailure()
                             .map(failure -> Timestamps.format(failure.time()) + " " + failure.reason())

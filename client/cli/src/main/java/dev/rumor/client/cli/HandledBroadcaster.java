@@ -1,19 +1,19 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.SentRecord;
-import dev.rumor.client.Versions;
 import dev.rumor.client.cli.common.ContinuedWait;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -45,14 +45,11 @@ final class HandledBroadcaster {
     private final boolean quiet;
     private final Stdio stdio;
 
-    /// A daemon of release 0.6 waits only for a record that the same request stores.
-    private final boolean storesFirst;
-
     private final BlockingQueue<Turn> turns = new LinkedBlockingQueue<>(MAX_AHEAD);
 
     private volatile long printedLines;
 
-    /// Fails before anything is stored if the daemon cannot ask the members.
+    /// Waits until the daemon knows the consumers, so that a daemon that cannot start a wait stores nothing.
     ///
     /// @param client must have no other request during a wait
     HandledBroadcaster(
@@ -63,18 +60,11 @@ final class HandledBroadcaster {
         this.json = json;
         this.quiet = quiet;
         this.stdio = stdio;
-        Versions versions = client.current().versions();
-        client.current().consumers(versions.cluster().matches("0\\.[0-5]") ? "*" : "");
-        this.storesFirst = !versions.daemon().startsWith("0.6.");
+        client.current().consumers("");
     }
 
     /// Returns the exit code.
     int send(byte[] payload) {
-        if (!storesFirst) {
-            Handling handling = client.current().broadcastHandled(topic, payload, within);
-            printId(handling.id());
-            return print(handling);
-        }
         return await(stored(1, client.current().broadcast(topic, payload), payload), Duration.ZERO);
     }
 
@@ -95,7 +85,7 @@ final class HandledBroadcaster {
                     within,
                     restartTime,
                     (each, time) -> each.awaitHandling(sent, time).consumers());
-            return print(new Handling(sent.id(), results));
+            return print(RESULTS.handling(sent.id(), results));
         } catch (RumorException e) {
             stdio.printError("the record is stored; continue with: rumor status " + sent.id() + " --wait handled");
             throw e;
@@ -108,8 +98,8 @@ final class HandledBroadcaster {
     ///
     /// @param broadcaster uses another client, and has not started
     /// @return the exit code
-    int sendLines(LineReader lines, LineBroadcaster broadcaster, FailureReport report) throws InterruptedException {
-        Thread reader = new Thread(() -> addTurns(lines, broadcaster, report), "rumor-stored-lines");
+    int sendLines(LineBroadcaster broadcaster, FailureReport report) throws InterruptedException {
+        Thread reader = new Thread(() -> addTurns(broadcaster, report), "rumor-stored-lines");
         reader.setDaemon(true);
         reader.start();
         int worst = ExitCode.DONE.number();
@@ -137,20 +127,14 @@ final class HandledBroadcaster {
         }
     }
 
-    private void addTurns(LineReader lines, LineBroadcaster broadcaster, FailureReport report) {
+    private void addTurns(LineBroadcaster broadcaster, FailureReport report) {
         try {
             Turn last = () -> -1;
             try {
-                if (storesFirst) {
-                    storeAll(broadcaster.start(), report);
-                } else {
-                    readAll(lines);
-                }
-            } catch (IOException | RuntimeException e) {
+                storeAll(broadcaster.start(), report);
+            } catch (RuntimeException e) {
                 last = () -> {
-                    throw e instanceof RuntimeException known
-                            ? known
-                            : RumorException.failed("cannot read the input: " + e.getMessage());
+                    throw e;
                 };
             }
             turns.put(last);
@@ -174,13 +158,6 @@ final class HandledBroadcaster {
                 turns.put(() -> report.print(batch, e, sentAfter));
                 return;
             }
-        }
-    }
-
-    private void readAll(LineReader lines) throws IOException, InterruptedException {
-        for (byte[] next = lines.next(); next != null; next = lines.next()) {
-            byte[] line = next;
-            addTurn(() -> send(line));
         }
     }
 

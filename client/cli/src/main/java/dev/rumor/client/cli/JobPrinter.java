@@ -40,7 +40,7 @@ final class JobPrinter {
         String installed = job.installed()
                 .map(change -> change.id() + (change.isStaged() ? " (staged)" : ""))
                 .orElse("unknown");
-        return new Line(job.name().isEmpty() ? "unknown" : job.name(), installed, job.description());
+        return new Line(job.name(), installed, job.description());
     }
 
     /// A host can have lost the message of a change that the others still know.

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
@@ -106,7 +108,7 @@ public final class StatusCommand implements Callable<Integer> {
                         within.get(),
                         Duration.ZERO,
                         (each, time) -> each.awaitHandling(record, time).consumers());
-                return HandlingPrinter.report(new Handling(record, results), json, stdio)
+                return HandlingPrinter.report(RESULTS.handling(record, results), json, stdio)
                         .number();
             } else if (record != null) {
                 printRecord(client);

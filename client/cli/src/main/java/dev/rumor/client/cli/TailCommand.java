@@ -10,7 +10,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.watch.Handler;
 import dev.rumor.client.cli.watch.RecordHandler;
 import dev.rumor.client.cli.watch.ShellCommand;
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.time.Clock;
@@ -83,11 +83,12 @@ public final class TailCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Optional<Handler> chosen = chooseHandler();
-        Optional<OriginKeys> keys = chosen.map(each -> new OriginKeys(each.origins(), stdio::printError));
-        handler = chosen.map(each -> new RecordHandler(
-                        each, keys.orElseThrow(), Clock.systemUTC(), RecordHandler.FIRST_PAUSE, stdio::printError))
+        Optional<OriginVerification> origins =
+                chosen.map(each -> new OriginVerification(each.origins(), stdio::printError));
+        handler = chosen.map(each ->
+                        new RecordHandler(each, Clock.systemUTC(), RecordHandler.FIRST_PAUSE, stdio::printError))
                 .orElse(null);
-        try (RecordConsumer consumer = source.open(spec, stdio, keys)) {
+        try (RecordConsumer consumer = source.open(spec, stdio, origins)) {
             if (reportsContact) {
                 consumer.onContactChange(this::printContact);
             }

@@ -13,7 +13,7 @@ import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import java.util.Optional;
@@ -81,13 +81,14 @@ final class TailSource {
     /// Checks the options, and connects. A new node is not ready until it has met its cluster, so this method waits.
     ///
     /// @param ofHandler empty unless the reader runs commands
-    RecordConsumer open(CommandSpec spec, Stdio stdio, Optional<OriginKeys> ofHandler) throws InterruptedException {
+    RecordConsumer open(CommandSpec spec, Stdio stdio, Optional<OriginVerification> ofHandler)
+            throws InterruptedException {
         sidecar = Optional.of(node)
                 .filter(any -> isNamed() && ofHandler.isPresent())
                 .map(each -> Sidecar.create(each, isTemporary));
-        OriginKeys keys = ofHandler.orElseGet(OriginKeys::unused);
+        OriginVerification origins = ofHandler.orElse(OriginVerification.NONE);
         Supplier<RecordConsumer> connect =
-                isNamed() ? consumer(spec, keys, stdio::printError) : subscription(spec, keys, stdio);
+                isNamed() ? consumer(spec, origins, stdio::printError) : subscription(spec, origins, stdio);
         for (boolean isFirst = true; ; isFirst = false) {
             try {
                 return connect.get();
@@ -102,17 +103,17 @@ final class TailSource {
         }
     }
 
-    private Supplier<RecordConsumer> subscription(CommandSpec spec, OriginKeys keys, Stdio stdio) {
+    private Supplier<RecordConsumer> subscription(CommandSpec spec, OriginVerification origins, Stdio stdio) {
         if (expiry != null || isTemporary) {
             throw new ParameterException(
                     spec.commandLine(), (isTemporary ? "--temporary" : "--expire") + " needs --consumer");
         }
         ReaderOptions.Request request = reader.toRequest(from, spec, stdio);
         return () -> new UnnamedConsumer(node.whenListening(() -> Subscription.open(
-                request.options(), request.topics(), keys, node.addresses(), node.options(), stdio::printError)));
+                request.options(), request.topics(), origins, node.addresses(), node.options(), stdio::printError)));
     }
 
-    private Supplier<RecordConsumer> consumer(CommandSpec spec, OriginKeys keys, Consumer<String> log) {
+    private Supplier<RecordConsumer> consumer(CommandSpec spec, OriginVerification origins, Consumer<String> log) {
         if (node.namesSeveral()) {
             throw new ParameterException(
                     spec.commandLine(), "a consumer belongs to one daemon, so --node or RUMOR_NODE must name only one");
@@ -121,14 +122,16 @@ final class TailSource {
         }
         ConsumerOptions options;
         try {
-            options = new ConsumerOptions(name, reader.patterns(spec), from, Optional.ofNullable(expiry));
+            ConsumerOptions plain =
+                    ConsumerOptions.of(name, reader.patterns(spec)).from(from);
+            options = expiry == null ? plain : plain.expiry(expiry);
         } catch (IllegalArgumentException invalid) {
             throw new ParameterException(spec.commandLine(), "--expire: " + invalid.getMessage());
         }
         return () -> {
             try (RumorClient client = node.connect()) {
                 ConsumerOptions chosen = isTemporary ? options.temporary() : options;
-                return sidecar.map(each -> client.consume(chosen, each.process(), keys, log))
+                return sidecar.map(each -> client.consume(chosen, each.process(), origins, log))
                         .orElseGet(() -> client.consume(chosen, log));
             }
         };

@@ -36,7 +36,14 @@ public final class ConsumerJson {
                 .put("host", result.host())
                 .put("name", result.name())
                 .put("state", result.state().label())
-                .put("description", result.description());
+                .put("description", result.description())
+                .put("processes", result.processes());
+        if (result.hasEnded()) {
+            json.put("ended", true);
+        }
+        if (result.isCutShort()) {
+            json.put("cut_short", true);
+        }
         result.reply().ifPresent(reply -> json.put("reply", reply));
         return json;
     }
@@ -56,10 +63,12 @@ public final class ConsumerJson {
                 .put("description", status.description())
                 .put("needs_attention", status.needsAttention())
                 .put("temporary", status.isTemporary());
+        status.warning().ifPresent(warning -> json.put("warning", warning));
+        if (status.processes() > 0) {
+            json.put("processes", status.processes()).put("processes_in_state", status.processesInState());
+        }
         status.lag().ifPresent(lag -> json.put("lag", lag));
-        status.expiry()
-                .filter(any -> !status.isTemporary())
-                .ifPresent(expiry -> json.put("expiry_ms", expiry.toMillis()));
+        status.expiry().ifPresent(expiry -> json.put("expiry_ms", expiry.toMillis()));
         status.lastFailure()
                 .ifPresent(failure -> json.put(
                         "last_failure",

@@ -1,7 +1,6 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.ConsumerOptions;
-import dev.rumor.client.ReadOptions;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.cli.formats.TomlSettings;
 import dev.rumor.client.cli.watch.Handler;
@@ -50,12 +49,8 @@ record HandlerJob(ConsumerOptions consumer, Handler handler) {
             throw settings.error("exec", "a handler needs 'topics'; [\"*\"] selects all");
         }
         try {
-            return new ConsumerOptions(
-                    consumerName(name),
-                    new TopicPatterns(topics),
-                    ReadOptions.now().from(),
-                    Optional.empty(),
-                    JobList.identify(file));
+            return ConsumerOptions.of(consumerName(name), new TopicPatterns(topics))
+                    .file(JobList.identify(file));
         } catch (IllegalArgumentException e) {
             throw settings.error("topics", String.valueOf(e.getMessage()));
         }

@@ -10,7 +10,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.watch.RecordHandler;
 import dev.rumor.client.cli.watch.ShellCommand;
-import dev.rumor.client.security.OriginKeys;
+import dev.rumor.client.security.OriginVerification;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -65,11 +65,9 @@ final class HandlerThread {
     }
 
     private void runOnce(ProblemReport report) throws InterruptedException {
-        OriginKeys keys = new OriginKeys(job.handler().origins(), log);
-        try (RecordConsumer consumer = connect(keys)) {
+        try (RecordConsumer consumer = connect()) {
             RecordHandler handler = new RecordHandler(
                     job.handler().withConnection(node.environment()),
-                    keys,
                     Clock.systemUTC(),
                     RecordHandler.FIRST_PAUSE,
                     log);
@@ -104,11 +102,14 @@ final class HandlerThread {
         }
     }
 
-    private RecordConsumer connect(OriginKeys keys) {
+    private RecordConsumer connect() {
         ShellCommand.requireShell();
         try (RumorClient client = node.connect()) {
             return client.consume(
-                    process.isTemporary() ? job.consumer().temporary() : job.consumer(), process, keys, log);
+                    process.isTemporary() ? job.consumer().temporary() : job.consumer(),
+                    process,
+                    new OriginVerification(job.handler().origins(), log),
+                    log);
         }
     }
 

@@ -39,6 +39,7 @@ final class JobResults {
     static JobReport describe(Job job, List<String> prefixes) {
         Job.Sources sources = job.sources();
         return new JobReport(
+                false,
                 JobList.identify(sources.file()),
                 JobList.directoryOf(job),
                 prefixes,

@@ -1,6 +1,5 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -59,10 +58,7 @@ final class JobRetention implements AutoCloseable {
                 }
                 answers++;
             } catch (RumorException | ParameterException e) {
-                // A daemon of release 0.5 remembers no jobs. The jobs log each other cause.
-                if (e instanceof RumorException known && known.code() == ErrorCode.NEEDS_UPGRADE) {
-                    return;
-                }
+                // The jobs log the cause.
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
         }

@@ -81,8 +81,7 @@ final class JobSources implements AutoCloseable {
         }
     }
 
-    /// Without an answer, the job lists only healthy instances, so that a real change still arrives. A daemon of 0.6
-    /// refuses the question.
+    /// Without an answer, the job lists only healthy instances, so that a real change still arrives.
     private static List<String> askForRestarting(NodeOptions node, String service, Pacing pacing) {
         try (RumorClient client = node.connect()) {
             return client.restartingInstances(service, pacing);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The reloads of a job with `restarts`. All reloads of one update share a turn, including the return to the previous
 /// files.
@@ -59,7 +60,7 @@ final class PacedReloads implements Reloads {
     private boolean isKnownToDaemon = true;
 
     private long answerNanos;
-    private String loggedReason = "";
+    private @Nullable Reply loggedPhase;
 
     PacedReloads(Pacing pacing, Daemon daemon, Run run, Consumer<String> log) {
         this.pacing = pacing;
@@ -89,11 +90,11 @@ final class PacedReloads implements Reloads {
             run.report(new Activity(kind, reply.description()));
         }
         // The holders change with each turn, so the log has only the first ones.
-        String reason = reply.description().replaceFirst(":.*", "");
-        if (!reason.isEmpty() && !reason.equals(loggedReason)) {
+        Reply phase = new Reply(reply.isReady(), reply.hasTurn(), "");
+        if (!reply.description().isEmpty() && !phase.equals(loggedPhase)) {
             log.accept(reply.description());
         }
-        loggedReason = reason;
+        loggedPhase = phase;
         return hasTurn;
     }
 
@@ -161,7 +162,7 @@ final class PacedReloads implements Reloads {
     public void endUpdate(boolean hasFailed) {
         hasTurn = false;
         wasInterrupted = false;
-        loggedReason = "";
+        loggedPhase = null;
         if (isKnownToDaemon) {
             announce(hasFailed ? Step.FAILED : Step.DONE);
             isKnownToDaemon = hasFailed;

@@ -204,9 +204,6 @@ final class Renderer {
         private boolean hasReadRevision;
         private boolean hasReadValue;
 
-        /// The name of the last read, if its key does not exist.
-        private Optional<String> absent = Optional.empty();
-
         View(JobData data, String revision) {
             this.data = data;
             this.revision = revision;
@@ -223,8 +220,8 @@ final class Renderer {
                     throw new StepFailure(cause);
                 }
                 String text = new String(source, StandardCharsets.UTF_8);
-                String summary = absent.filter(
-                                key -> !hasSecrets && text.contains(key) && cause.contains("key '" + key + "'"))
+                String summary = e.missingKey()
+                        .filter(key -> !hasSecrets && text.contains(key))
                         .map(key -> "the key '" + key + "' is missing")
                         .orElse("the template has failed");
                 if (!hasSecrets) {
@@ -236,8 +233,7 @@ final class Renderer {
 
         @Override
         public Optional<byte[]> key(String name) {
-            absent = Optional.of(name).filter(any -> !data.keys().values().containsKey(name));
-            hasReadValue |= absent.isEmpty();
+            hasReadValue |= data.keys().values().containsKey(name);
             note(readNames, name);
             return Optional.ofNullable(data.keys().values().get(name)).map(value -> plain(name, value));
         }

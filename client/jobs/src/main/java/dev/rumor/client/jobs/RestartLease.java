@@ -1,6 +1,5 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RestartRequest.Step;
@@ -86,8 +85,7 @@ final class RestartLease implements PacedReloads.Daemon {
                 sendStep();
             }
         } catch (RumorException e) {
-            // The thread of the job reports a lasting problem at its next step. A daemon of 0.5 has no turn to end.
-            mustRepeat = step != Step.DONE || e.code() != ErrorCode.NEEDS_UPGRADE;
+            // The thread of the job reports a lasting problem at its next step.
         }
     }
 

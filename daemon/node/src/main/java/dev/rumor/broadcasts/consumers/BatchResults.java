@@ -1,18 +1,17 @@
 package dev.rumor.broadcasts.consumers;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.wire.frame.MalformedException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /// Combines the results of the topics of a batch. Each topic has a wait of its own, because consumers begin, change
@@ -22,6 +21,10 @@ public final class BatchResults {
 
     /// Each topic needs a question to the members.
     public static final int MAX_TOPICS = 64;
+
+    /// The topics can have different processes, so the largest number counts.
+    private static final Comparator<ConsumerResult> WORST_FIRST =
+            Comparator.comparingInt(BatchResults::rank).thenComparingInt(each -> -each.processes());
 
     private BatchResults() {}
 
@@ -35,22 +38,13 @@ public final class BatchResults {
         byTopic.forEach((topic, results) -> {
             if (results.isEmpty()) {
                 String text = "unknown: the topic " + MalformedException.quote(topic) + " has no consumer";
-                all.add(new ConsumerResult("", "", State.UNKNOWN, text, Optional.empty()));
+                all.add(RESULTS.result("", "", State.UNKNOWN, text));
             }
         });
         Map<ConsumerResult, ConsumerResult> worst = new TreeMap<>(Comparator.comparing(ConsumerResult::host)
                 .thenComparing(each -> each.host().isEmpty() ? each.description() : each.name()));
-        all.forEach(each -> worst.merge(each, each, (one, other) -> rank(other) < rank(one) ? other : one));
-        // Each process has a line of its own, and the topics can have different processes.
-        Map<ConsumerResult, Long> lines = new HashMap<>();
-        byTopic.values()
-                .forEach(results -> results.stream()
-                        .filter(each -> each.state() == State.HANDLED)
-                        .collect(Collectors.groupingBy(each -> each, Collectors.counting()))
-                        .forEach((result, count) -> lines.merge(result, count, Math::max)));
-        return worst.values().stream()
-                .flatMap(each -> Stream.generate(() -> each).limit(lines.getOrDefault(each, 1L)))
-                .toList();
+        all.forEach(each -> worst.merge(each, each, BinaryOperator.minBy(WORST_FIRST)));
+        return List.copyOf(worst.values());
     }
 
     private static int rank(ConsumerResult result) {

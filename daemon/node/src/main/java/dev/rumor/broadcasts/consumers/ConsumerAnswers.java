@@ -1,12 +1,15 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.client.ConsumerMessages;
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.query.Question;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.entries.ConsumerEntry;
+import dev.rumor.wire.mapping.Release07Forms;
 import dev.rumor.wire.questions.ConsumerCodec;
 import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
 import dev.rumor.wire.questions.ConsumerCodec.Listing;
@@ -23,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -156,7 +160,13 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         ConsumerCodec.decodeListing(question)
                 .filter(listing -> listing.concerns(self))
                 .ifPresent(listing -> local.remove(listing.removals())
-                        .thenRun(() -> reply.accept(ConsumerCodec.encodeStatuses(list()))));
+                        .thenRun(() -> reply.accept(
+                                ConsumerCodec.encodeStatuses(convertAt07(list(), Release07Forms::forMember)))));
+    }
+
+    private List<ConsumerStatus> convertAt07(List<ConsumerStatus> all, UnaryOperator<ConsumerStatus> converter) {
+        boolean isNeeded = context.node().view().status().clusterVersion().isBefore(ClusterVersion.V0_8);
+        return isNeeded ? all.stream().map(converter).toList() : all;
     }
 
     List<ConsumerStatus> statuses() {
@@ -172,16 +182,8 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         return consumer.origins()
                 .flatMap(each -> OriginTrust.of(context.node().view()).warning(each).stream())
                 .findFirst()
-                .map(warning -> new ConsumerStatus(
-                        status.host(),
-                        status.name(),
-                        status.client(),
-                        status.topics(),
-                        status.state(),
-                        status.description() + ConsumerMessages.WARNING + warning,
-                        status.lag(),
-                        status.lastFailure(),
-                        status.expiry()))
+                .map(warning -> RESULTS.status(
+                        RESULTS.message(status).toBuilder().setWarning(warning).build()))
                 .orElse(status);
     }
 
@@ -196,7 +198,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
 
     @Override
     public Optional<Map<String, ConsumerStatus>> decodeStates(byte[] answer) {
-        return ConsumerCodec.decodeStatuses(answer).map(ConsumerAnswers::byName);
+        return ConsumerCodec.decodeStatuses(answer).map(all -> byName(convertAt07(all, Release07Forms::fromMember)));
     }
 
     @Override

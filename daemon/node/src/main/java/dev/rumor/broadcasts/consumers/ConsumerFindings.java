@@ -125,17 +125,14 @@ public final class ConsumerFindings {
                 }));
     }
 
-    /// See [dev.rumor.api.Consumers#dismiss]. A member of an earlier release has no such findings.
+    /// See [dev.rumor.api.Consumers#dismiss].
     ///
     /// @param client empty for an admin
     public void dismiss(
             String name, Predicate<String> isSelected, Optional<String> client, Callback<List<String>> done) {
         MemberList members = MemberList.of(queries);
-        List<String> hosts = members.byName().values().stream()
-                .filter(MemberList::hasRelease07)
-                .map(each -> each.member().name())
-                .filter(isSelected)
-                .toList();
+        List<String> hosts =
+                members.byName().keySet().stream().filter(isSelected).toList();
         var dismissal = new ConsumerCodec.Dismissal(
                 hosts.size() == 1 ? hosts.getFirst() : ConsumerCodec.Listing.ALL_HOSTS, name, client);
         Set<String> present = hosts.stream().filter(members::canAnswer).collect(Collectors.toSet());

@@ -8,7 +8,6 @@ import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.ProgramEntry;
@@ -32,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The entries of the consumers, or those of the jobs, of all members.
 ///
-/// A daemon that restarts can leave the cluster or be replaced, while its programs keep running. So from the cluster
-/// version 0.7 on, an entry outlasts its member, and still [counts][#counts] for a while. Its time limit removes it
-/// days later; until then, it shows a new daemon on that host which consumers it has forgotten.
+/// A daemon that restarts can leave the cluster or be replaced, while its programs keep running. So an entry
+/// outlasts its member, and still [counts][#counts] for a while. Its time limit removes it days later; until then, it
+/// shows a new daemon on that host which consumers it has forgotten.
 public final class ConsumerRegistry<T extends ProgramEntry<T>> {
 
     private static final Duration RETURN_TIME = Duration.ofMinutes(3);
@@ -122,8 +121,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
 
     /// Sorted by host and name.
     public Stream<Known<T>> counting(MemberList members) {
-        return entries.all()
-                .filter(each -> counts(each, members.contains(each.host())) && !members.isBeforeRelease06(each.host()));
+        return entries.all().filter(each -> counts(each, members.contains(each.host())));
     }
 
     boolean isOfFormerMember(Known<T> known) {
@@ -203,9 +201,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
         public Map<String, T> wanted() {
             Local<T> own = Objects.requireNonNull(local);
             Map<String, T> wanted = new HashMap<>(own.entries());
-            areLasting = !wanted.isEmpty()
-                    && !parts.node().node().status().clusterVersion().isBefore(ClusterVersion.V0_7)
-                    && parts.keys().owned().allowsLifetime(validity());
+            areLasting = !wanted.isEmpty() && parts.keys().owned().allowsLifetime(validity());
             if (areLasting) {
                 wanted.replaceAll((name, entry) -> entry.with(new Lifespan(
                         entry.lifespan().isTemporary(),

@@ -1,5 +1,7 @@
 package dev.rumor.broadcasts.consumers;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.query.MemberQueries;
@@ -7,7 +9,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -73,12 +74,11 @@ final class EntryQuorum {
 
     ConsumerResult describe(MemberList members) {
         List<MemberStatus> voters = members.voters();
-        return new ConsumerResult(
+        return RESULTS.result(
                 "",
                 "",
                 ConsumerResult.State.UNKNOWN,
                 "unknown: " + self + " may lack consumers, because only " + count(voters) + " of " + voters.size()
-                        + " members have confirmed its list",
-                Optional.empty());
+                        + " members have confirmed its list");
     }
 }

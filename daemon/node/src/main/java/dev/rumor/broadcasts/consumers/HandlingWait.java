@@ -1,10 +1,11 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.client.ConsumerMessages;
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.host.TypedQuestion;
-import dev.rumor.protocol.Status;
+import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.questions.ConsumerCodec;
 import java.util.ArrayList;
@@ -35,6 +36,12 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     /// A wait of hours for a stopped consumer asks less often.
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
+    private static final ConsumerResult CUT_SHORT = RESULTS.result(HandlingReply.Result.newBuilder()
+            .setState(ConsumerResult.State.UNKNOWN.label())
+            .setDescription("unknown: the daemon has stopped before the end of the wait")
+            .setCutShort(true)
+            .build());
+
     private final ConsumerRegistry.Parts parts;
     private final ConsumerRegistry<T> registry;
     private final Awaited<T> awaited;
@@ -48,7 +55,6 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     /// Whether the first answer of each present member is enough.
     private final boolean asksOnce;
 
-    private Status status;
     private MemberList members;
 
     /// Null while the question is prepared for the present consumers.
@@ -74,8 +80,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         this.quorum = new EntryQuorum(parts.name());
         this.deadline = deadline;
         this.asksOnce = asksOnce;
-        this.status = parts.node().node().status();
-        this.members = MemberList.of(status.members());
+        this.members = MemberList.of(parts.node().node().status().members());
     }
 
     /// The future completes on the event loop. Cancel it there.
@@ -109,8 +114,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         if (done.isDone() || current == null) {
             return;
         }
-        status = parts.node().node().status();
-        members = MemberList.of(status.members());
+        members = MemberList.of(parts.node().node().status().members());
         results.review(members);
         if (!knowsAll && results.addAll(members)) {
             prepare();
@@ -157,7 +161,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     }
 
     private void answered(String host, ConsumerCodec.Results answer) {
-        answer.entriesHash().ifPresent(hash -> quorum.answered(host, hash));
+        quorum.answered(host, answer.entriesHash());
         results.answered(host, answer.all());
         endIfSettled();
     }
@@ -230,7 +234,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
             report.addFirst(quorum.describe(members));
         }
         if (isStopping && !asksOnce && !Handling.areHandled(report)) {
-            report.addFirst(ConsumerMessages.WAIT_CUT_SHORT);
+            report.addFirst(CUT_SHORT);
         }
         done.complete(List.copyOf(report));
     }

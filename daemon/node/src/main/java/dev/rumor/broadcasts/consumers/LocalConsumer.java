@@ -1,5 +1,7 @@
 package dev.rumor.broadcasts.consumers;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Attempt;
@@ -18,6 +20,7 @@ import dev.rumor.host.NodeLoop;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.host.records.RecordFilter;
 import dev.rumor.host.records.Subscriptions;
+import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -33,7 +36,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -322,7 +324,6 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     boolean hasExpired() {
         return feed == null
-                && !entry.lifespan().isTemporary()
                 && entry.expiry()
                         .filter(time -> now() - stoppedMillis >= time.toMillis()
                                 && now() - loadedMillis >= Math.min(time.toMillis(), START_GRACE_MILLIS))
@@ -470,7 +471,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     }
 
     private ConsumerStatus.LastFailure noteFailure(RecordId id, String reason) {
-        lastFailure = Optional.of(new ConsumerStatus.LastFailure(id, reason, Instant.ofEpochMilli(now())));
+        lastFailure = Optional.of(RESULTS.failure(id, reason, Instant.ofEpochMilli(now())));
         return lastFailure.orElseThrow();
     }
 
@@ -549,16 +550,12 @@ final class LocalConsumer implements ConsumerFeed.Listener {
                         : "stuck for " + since(Math.max(oldestMillis, progressMillis));
             case RUNNING, UNKNOWN -> state.label();
         };
-        return new ConsumerStatus(
-                context.self(),
-                name,
-                entry.client(),
-                entry.topics().patterns(),
-                state,
-                description,
-                OptionalLong.of(lag()),
-                lastFailure,
-                entry.expiry());
+        ConsumersReply.Status.Builder status = entry.toStatus(context.self(), name)
+                .setState(state.label())
+                .setDescription(description)
+                .setLag(lag());
+        lastFailure.map(RESULTS::message).ifPresent(status::setLastFailure);
+        return RESULTS.status(status.build());
     }
 
     private String since(long millis) {

@@ -157,8 +157,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     private void prepareTakeOver(LocalConsumer consumer, ConsumerOptions options, ConsumerClient client) {
         ConsumerEntry entry = consumer.entry();
         boolean isConnected = consumer.process().isConnected();
-        boolean isSameProcess = client.process().id() != 0
-                && client.process().id() == consumer.process().id();
+        boolean isSameProcess = client.process().id() == consumer.process().id();
         // A new token may read the same topics, so it gains nothing but the position.
         boolean isHeir = options.topics().equals(entry.topics())
                 && (isSameProcess

@@ -1,10 +1,13 @@
 package dev.rumor.broadcasts.consumers;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.security.TrustedOrigins;
+import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.SavedProcess;
@@ -16,7 +19,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -162,26 +164,27 @@ final class NamedConsumer {
                 .min(Comparator.comparingInt(each -> STATES.indexOf(each.state())))
                 .filter(each -> awaited.isEmpty() || each.state() != ConsumerStatus.State.RUNNING);
         ConsumerStatus.State state = worst.map(ConsumerStatus::state).orElse(ConsumerStatus.State.STOPPED);
-        long alike = all.stream().filter(each -> each.state() == state).count();
-        String description = worst.map(each -> each.description() + " (" + (alike < all.size() ? alike + " of " : "")
-                        + all.size() + (all.size() == 1 ? " process)" : " processes)"))
+        List<ConsumerStatus> alike =
+                all.stream().filter(each -> each.state() == state).toList();
+        String description = worst.map(
+                        each -> each.description() + " (" + (alike.size() < all.size() ? alike.size() + " of " : "")
+                                + all.size() + (all.size() == 1 ? " process)" : " processes)"))
                 .orElse(awaited.isEmpty() ? "stopped: its last process has ended" : NOT_CONNECTED);
-        return new ConsumerStatus(
-                host,
-                name,
-                entry.client(),
-                entry.topics().patterns(),
-                state,
-                description,
-                OptionalLong.of(all.stream()
-                        .filter(each -> each.state() == state)
+        ConsumersReply.Status.Builder status = entry.toStatus(host, name)
+                .setState(state.label())
+                .setDescription(description)
+                .setProcesses(all.size())
+                .setProcessesInState(alike.size())
+                .setLag(alike.stream()
                         .mapToLong(each -> each.lag().orElse(0))
                         .max()
-                        .orElse(0)),
-                all.stream()
-                        .flatMap(each -> each.lastFailure().stream())
-                        .max(Comparator.comparing(ConsumerStatus.LastFailure::time)),
-                entry.expiry());
+                        .orElse(0));
+        all.stream()
+                .flatMap(each -> each.lastFailure().stream())
+                .max(Comparator.comparing(ConsumerStatus.LastFailure::time))
+                .map(RESULTS::message)
+                .ifPresent(status::setLastFailure);
+        return RESULTS.status(status.build());
     }
 
     /// The worst result of the processes that the record concerns.

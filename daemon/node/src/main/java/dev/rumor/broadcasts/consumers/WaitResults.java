@@ -1,14 +1,16 @@
 package dev.rumor.broadcasts.consumers;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.keys.replica.MemberEntries.Known;
+import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,15 +18,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 
 /// The consumers or jobs for which a [HandlingWait] waits, with their results.
 final class WaitResults<T extends ProgramEntry<T>> {
 
-    // These limits keep the report below the size of a frame.
+    // This limit keeps the report below the size of a frame.
     private static final int MAX_REPLY_BYTES = 4 << 20;
-    private static final int MAX_LINES_OF_PROCESSES = 20_000;
 
     private record Key(String host, String name, long id) {}
 
@@ -143,21 +143,11 @@ final class WaitResults<T extends ProgramEntry<T>> {
                     ? Result.of(each.getKey().id(), State.UNKNOWN, members.describeSilence(consumer.host()))
                     : answer;
             replyBytes += result.reply().getBytes(StandardCharsets.UTF_8).length;
-            ConsumerResult line = new ConsumerResult(
-                    consumer.host(),
-                    kind.name(consumer),
-                    result.state(),
-                    awaited.showsDetails(consumer.entry())
-                            ? result.description()
-                            : result.state().label(),
-                    result.reply().isEmpty() || replyBytes > MAX_REPLY_BYTES
-                            ? Optional.empty()
-                            : Optional.of(result.reply()));
+            ConsumerResult line = line(consumer, result, replyBytes <= MAX_REPLY_BYTES);
             // A wait does not trust the clocks, which could hide a consumer.
             boolean isOmitted = asksOnce && (isSilent ? !awaited.follows(consumer) : result.state() == State.REMOVED);
             if (!isOmitted && !result.beganLater()) {
                 shown.add(line);
-                addFurtherProcesses(line, result, shown);
             } else if (!asksOnce && result.state() == State.HANDLED && awaited.follows(consumer)) {
                 ended.add(line);
             }
@@ -168,12 +158,19 @@ final class WaitResults<T extends ProgramEntry<T>> {
                         .toList();
     }
 
-    /// Each process has a line if all of them have handled the change. Only the first one has a reply.
-    private static void addFurtherProcesses(ConsumerResult line, Result result, List<ConsumerResult> shown) {
-        if (line.state() == State.HANDLED && shown.size() < MAX_LINES_OF_PROCESSES) {
-            shown.addAll(Collections.nCopies(
-                    result.processes() - 1,
-                    new ConsumerResult(line.host(), line.name(), line.state(), line.description(), Optional.empty())));
-        }
+    private ConsumerResult line(Known<T> consumer, Result result, boolean withReply) {
+        boolean isHandled = result.state() == State.HANDLED;
+        return RESULTS.result(HandlingReply.Result.newBuilder()
+                .setHost(consumer.host())
+                .setName(kind.name(consumer))
+                .setState(result.state().label())
+                .setDescription(
+                        awaited.showsDetails(consumer.entry())
+                                ? result.description()
+                                : result.state().label())
+                .setReply(withReply ? result.reply() : "")
+                .setFurtherProcesses(isHandled ? result.processes() - 1 : 0)
+                .setEnded(isHandled && result.beganLater())
+                .build());
     }
 }

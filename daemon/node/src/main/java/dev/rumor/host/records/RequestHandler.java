@@ -1,5 +1,7 @@
 package dev.rumor.host.records;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
@@ -154,7 +156,7 @@ public final class RequestHandler {
                     failedWaits.add(FailedWaits.Kind.MEMBERS);
                 }
                 RecordId first = ApiMapper.id(stored.origin(), stored.first());
-                callback.succeeded(new Acknowledgement(first, stored.count(), isReached, receipts));
+                callback.succeeded(RESULTS.acknowledgement(first, stored.count(), isReached, receipts));
             }
         }
 

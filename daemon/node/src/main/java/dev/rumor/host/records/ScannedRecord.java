@@ -1,5 +1,7 @@
 package dev.rumor.host.records;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordView;
@@ -56,6 +58,6 @@ final class ScannedRecord implements RecordView {
     @Override
     public ReceivedRecord copy() {
         byte[] payload = scanner.copyPayload();
-        return new ReceivedRecord(id(), topic(), payload, time());
+        return RESULTS.record(id(), topic(), payload, time());
     }
 }

@@ -125,6 +125,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     /// The name that the client has stated.
     private String user = "";
+    private String clientRelease = "";
 
     private ClientIdentity identity = ClientIdentity.UNNAMED;
 
@@ -316,6 +317,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                             + " needs " + Release.OLDEST_CLIENT + " or newer; upgrade the client");
             return;
         }
+        clientRelease = request.client();
         user = request.user().isEmpty() ? user : request.user();
         identity = request.identity().equals(ClientIdentity.UNNAMED) ? identity : request.identity();
         Session named = session.named(identity.name().isEmpty() ? user : identity.name());
@@ -525,7 +527,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     UnaryOperator.identity(),
                     batches -> batches.next(batch -> post(() -> sendRecords(read.id(), read.origins(), batch))));
         } else if (reads.peek() instanceof Request.Consume consume) {
-            consumer.requested(consume);
+            consumer.requested();
             open(
                     consume.id(),
                     session.consumers().open(consume.options(), consume.connection()),
@@ -716,7 +718,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private void reply(Reply reply) {
-        reply(reply, ClientCodec.encode(reply));
+        reply(reply, ClientCodec.encode(reply, clientRelease));
     }
 
     private void reply(Reply reply, byte[] frame) {

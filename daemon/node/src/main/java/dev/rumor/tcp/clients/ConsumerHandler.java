@@ -18,8 +18,8 @@ final class ConsumerHandler {
     private long sentBytes;
     private long takenBytes;
 
-    void requested(Request.Consume request) {
-        expectsRequests = request.connection().process().id() != 0;
+    void requested() {
+        expectsRequests = true;
     }
 
     ConsumerStream opened(ConsumerStream opened) {
@@ -27,7 +27,7 @@ final class ConsumerHandler {
         return opened;
     }
 
-    /// Whether the client acknowledges on this connection.
+    /// Whether the read belongs to a consumer, which acknowledges on this connection.
     boolean expectsRequests() {
         return expectsRequests;
     }

@@ -3,12 +3,9 @@ package dev.rumor.tcp.clients;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
-import dev.rumor.client.ClientProcess;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.clients.Request;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +17,6 @@ final class JobHandler {
     private final Session session;
 
     private Optional<JobConnection> connection = Optional.empty();
-    private boolean hasReported;
     private boolean awaitsBatch;
 
     JobHandler(Session session) {
@@ -30,28 +26,14 @@ final class JobHandler {
     /// The first report of a job precedes its watch.
     void report(Request.Watcher report) {
         report.job().ifPresent(job -> {
-            hasReported = true;
-            report(report.name(), job, report.process(), report.problem());
+            connection = connection.or(() -> session.jobs().connect(report.name()));
+            connection.ifPresent(open -> open.report(job, report.process(), report.problem()));
         });
     }
 
-    private void report(String name, JobReport job, ClientProcess process, String problem) {
-        connection = connection.or(() -> session.jobs().connect(name));
-        connection.ifPresent(open -> open.report(job, process, problem));
-    }
-
-    /// A single run or a dry run is no gate, so the node does not learn of it.
+    /// A job that cannot run is no gate.
     void watch(Request.Watch watch) {
-        watch.job().filter(JobWatch::isGate).ifPresent(job -> {
-            awaitsBatch = true;
-            if (!hasReported) {
-                report(
-                        job.name(),
-                        new JobReport("", "", job.prefixes(), List.of(), JobReport.Result.NONE),
-                        ClientProcess.UNKNOWN,
-                        "");
-            }
-        });
+        awaitsBatch |= watch.job().filter(JobWatch::isGate).isPresent();
     }
 
     /// A job gets no keys until a wait on any member would count it.
@@ -74,7 +56,7 @@ final class JobHandler {
 
     /// The node ends the watch for good. Returns whether it remembers the job, whose finding then has the reason.
     boolean refuse(String reason) {
-        boolean isRemembered = hasReported && connection.isPresent();
+        boolean isRemembered = connection.isPresent();
         close(reason, false);
         return isRemembered;
     }
@@ -86,7 +68,6 @@ final class JobHandler {
     private void close(String reason, boolean isByProgram) {
         connection.ifPresent(open -> open.close(reason, isByProgram));
         connection = Optional.empty();
-        hasReported = false;
         awaitsBatch = false;
     }
 }

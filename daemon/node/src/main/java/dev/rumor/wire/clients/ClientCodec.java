@@ -16,6 +16,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.TrustedOrigins;
+import dev.rumor.client.wire.Release;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -39,6 +40,7 @@ import dev.rumor.wire.mapping.CatalogMapper;
 import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.mapping.HistoryMapper;
 import dev.rumor.wire.mapping.ProtobufMapper;
+import dev.rumor.wire.mapping.Release07Forms;
 import dev.rumor.wire.records.RecordCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -257,7 +259,13 @@ public final class ClientCodec {
     /// Encodes a frame with its length prefix. If the reply is too large for a frame, the client receives a
     /// failure instead.
     public static byte[] encode(Reply reply) {
-        ClientReply message = toProtobuf(reply);
+        return encode(reply, Release.CURRENT);
+    }
+
+    /// @param client the release that the client has stated
+    public static byte[] encode(Reply reply, String client) {
+        ClientReply current = toProtobuf(reply);
+        ClientReply message = Release07Forms.areNeededBy(client) ? Release07Forms.forClient(current) : current;
         if (message.getSerializedSize() <= Framing.MAX_FRAME_BYTES) {
             return ProtobufCodec.encodeFrame(message);
         }

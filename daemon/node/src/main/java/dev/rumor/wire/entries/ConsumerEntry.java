@@ -3,6 +3,7 @@ package dev.rumor.wire.entries;
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.entries.v1.ConsumerValue;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
@@ -33,6 +34,17 @@ public record ConsumerEntry(
     @Override
     public ConsumerEntry with(Lifespan other) {
         return new ConsumerEntry(id, client, topics, expiry, beganMillis, readsEarlier, file, other);
+    }
+
+    /// The fields of a status that do not depend on the state of the consumer.
+    public ConsumersReply.Status.Builder toStatus(String host, String name) {
+        return ConsumersReply.Status.newBuilder()
+                .setHost(host)
+                .setName(name)
+                .setClient(client)
+                .addAllTopics(topics.patterns())
+                .setExpiryMs(expiry.map(Duration::toMillis).orElse(0L))
+                .setTemporary(lifespan.isTemporary());
     }
 
     public byte[] encode() {
@@ -76,7 +88,7 @@ public record ConsumerEntry(
                 value.getId(),
                 value.getClient(),
                 new TopicPatterns(value.getTopicsList()),
-                ConsumerMessages.expiry(value.getExpiryMs(), value.getLifespan().getTemporary()),
+                ConsumerMessages.expiry(value.getExpiryMs()),
                 value.getBeganMs(),
                 value.getReadsEarlier(),
                 value.getFile(),

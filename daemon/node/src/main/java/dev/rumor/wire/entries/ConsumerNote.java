@@ -1,9 +1,9 @@
 package dev.rumor.wire.entries;
 
-import dev.rumor.client.ConsumerMessages;
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.proto.entries.v1.NotesFile;
-import dev.rumor.wire.mapping.ConsumerMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public record ConsumerNote(
                     .setClient(each.client)
                     .setFailures(each.failures)
                     .addAllForgotten(each.forgotten);
-            each.lastFailure.map(ConsumerMapper::toProtobuf).ifPresent(note::setLastFailure);
+            each.lastFailure.map(RESULTS::message).ifPresent(note::setLastFailure);
         }
         return ChecksumFrame.wrap(file.build());
     }
@@ -46,9 +46,7 @@ public record ConsumerNote(
                         each.getName(),
                         each.getClient(),
                         each.getFailures(),
-                        each.hasLastFailure()
-                                ? Optional.of(ConsumerMessages.fromProtobuf(each.getLastFailure()))
-                                : Optional.empty(),
+                        each.hasLastFailure() ? Optional.of(RESULTS.failure(each.getLastFailure())) : Optional.empty(),
                         List.copyOf(each.getForgottenList())))
                 .toList();
     }

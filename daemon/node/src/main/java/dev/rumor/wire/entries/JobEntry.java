@@ -17,12 +17,14 @@ import org.jspecify.annotations.NullMarked;
 
 /// The replicated description of a job; see `JobValue` in consumers.proto.
 ///
+/// @param file empty for a watch
 /// @param prefixes its sources and the keys of their manifests, as far as its client may get them
 /// @param signers empty if they are unknown
 @NullMarked
 public record JobEntry(
         String name,
         String client,
+        boolean isWatch,
         String file,
         String directory,
         List<String> prefixes,
@@ -31,18 +33,16 @@ public record JobEntry(
         Lifespan lifespan)
         implements ProgramEntry<JobEntry> {
 
+    /// The stored form has this in place of the file of a watch.
+    public static final String STORED_FILE_OF_WATCH = "-";
+
     private static final FieldLimits LIMITS = Lifespan.addLimits(new FieldLimits(JobValue.getDescriptor()))
             .with(JobValue.getDescriptor(), JobValue.PREFIXES_FIELD_NUMBER, JobReport.MAX_ITEMS)
             .with(JobValue.getDescriptor(), JobValue.SIGNERS_FIELD_NUMBER, JobReport.MAX_ITEMS);
 
-    /// Whether `rumor apply` has a release before 0.6, and so reports no results.
-    public boolean isOld() {
-        return file.isEmpty();
-    }
-
-    /// See [JobReport#NO_FILE].
-    public boolean isWatch() {
-        return file.equals(JobReport.NO_FILE);
+    /// Release 0.7 has published such entries for the jobs of release 0.5, which reported no results.
+    public boolean lacksFile() {
+        return !isWatch && file.isEmpty();
     }
 
     public boolean uses(String key) {
@@ -60,7 +60,7 @@ public record JobEntry(
 
     @Override
     public JobEntry with(Lifespan other) {
-        return new JobEntry(name, client, file, directory, prefixes, signers, pacing, other);
+        return new JobEntry(name, client, isWatch, file, directory, prefixes, signers, pacing, other);
     }
 
     public byte[] encode() {
@@ -73,7 +73,7 @@ public record JobEntry(
         pacing.map(JobMessages::toProtobuf).ifPresent(value::setPacing);
         return value.setName(name)
                 .setClient(client)
-                .setFile(file)
+                .setFile(isWatch ? STORED_FILE_OF_WATCH : file)
                 .setDirectory(directory)
                 .addAllPrefixes(prefixes)
                 .addAllSigners(signers.orElse(List.of()))
@@ -97,10 +97,12 @@ public record JobEntry(
     }
 
     static JobEntry of(JobValue value) {
+        boolean isWatch = value.getFile().equals(STORED_FILE_OF_WATCH);
         return new JobEntry(
                 value.getName(),
                 value.getClient(),
-                value.getFile(),
+                isWatch,
+                isWatch ? "" : value.getFile(),
                 value.getDirectory(),
                 List.copyOf(value.getPrefixesList()),
                 value.getSignersKnown() ? Optional.of(List.copyOf(value.getSignersList())) : Optional.empty(),

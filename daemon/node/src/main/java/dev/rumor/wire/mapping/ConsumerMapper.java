@@ -1,5 +1,7 @@
 package dev.rumor.wire.mapping;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.Attempt;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerMessages;
@@ -13,10 +15,10 @@ import dev.rumor.client.TopicPatterns;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptReply;
 import dev.rumor.proto.client.v2.AttemptRequest;
+import dev.rumor.proto.client.v2.ConsumerSpec;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.proto.client.v2.ReadRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,14 +41,15 @@ public final class ConsumerMapper {
             throw new IllegalArgumentException(
                     "a consumer needs follow and cursor_suffixes, and has neither topic nor limit");
         }
-        return new ConsumerOptions(
-                request.getConsumer().getName(),
-                topics(request),
-                request.getAfter(),
-                ConsumerMessages.expiry(
-                        request.getConsumer().getExpiryMs(),
-                        request.getConsumer().getProcess().getTemporary()),
-                request.getConsumer().getFile());
+        ConsumerSpec consumer = request.getConsumer();
+        ConsumerOptions plain = ConsumerOptions.of(consumer.getName(), topics(request))
+                .from(request.getAfter())
+                .file(consumer.getFile());
+        return consumer.getProcess().getTemporary()
+                ? plain.temporary()
+                : ConsumerMessages.expiry(consumer.getExpiryMs())
+                        .map(plain::expiry)
+                        .orElse(plain);
     }
 
     /// @throws IllegalArgumentException with a sentence for the user
@@ -84,40 +87,14 @@ public final class ConsumerMapper {
     }
 
     public static HandlingReply resultsToProtobuf(List<ConsumerResult> results) {
-        HandlingReply.Builder reply = HandlingReply.newBuilder();
-        results.forEach(each -> reply.addResultsBuilder()
-                .setHost(each.host())
-                .setName(each.name())
-                .setState(each.state().label())
-                .setDescription(each.description())
-                .setReply(each.reply().orElse("")));
-        return reply.build();
+        return HandlingReply.newBuilder()
+                .addAllResults(results.stream().map(RESULTS::message).toList())
+                .build();
     }
 
     public static ConsumersReply statusesToProtobuf(List<ConsumerStatus> consumers) {
-        ConsumersReply.Builder reply = ConsumersReply.newBuilder();
-        for (ConsumerStatus each : consumers) {
-            ConsumersReply.Status.Builder status = reply.addConsumersBuilder()
-                    .setHost(each.host())
-                    .setName(each.name())
-                    .setClient(each.client())
-                    .addAllTopics(each.topics())
-                    .setState(each.state().label())
-                    .setDescription(each.description())
-                    .setExpiryMs(each.expiry().map(Duration::toMillis).orElse(0L))
-                    .setTemporary(each.isTemporary());
-            each.lag().ifPresent(status::setLag);
-            each.lastFailure().map(ConsumerMapper::toProtobuf).ifPresent(status::setLastFailure);
-        }
-        return reply.build();
-    }
-
-    public static ConsumersReply.LastFailure toProtobuf(ConsumerStatus.LastFailure failure) {
-        return ConsumersReply.LastFailure.newBuilder()
-                .setOrigin(failure.id().origin())
-                .setNumber(failure.id().number())
-                .setReason(failure.reason())
-                .setTimeMs(failure.time().toEpochMilli())
+        return ConsumersReply.newBuilder()
+                .addAllConsumers(consumers.stream().map(RESULTS::message).toList())
                 .build();
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.wire.mapping;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
@@ -30,8 +32,10 @@ public final class JobMapper {
                         new RecordId(write.getOrigin(), write.getNumber()),
                         Instant.ofEpochMilli(write.getTimeMs()),
                         write.getStaged()));
+        boolean isWatch = report.getWatch() || Release07Forms.isWatch(report);
         return new JobReport(
-                report.getFile(),
+                isWatch,
+                isWatch ? "" : report.getFile(),
                 report.getDirectory(),
                 List.copyOf(report.getPrefixesList()),
                 List.copyOf(report.getSignersList()),
@@ -111,26 +115,8 @@ public final class JobMapper {
     }
 
     public static JobsReply toProtobuf(List<JobStatus> jobs) {
-        JobsReply.Builder reply = JobsReply.newBuilder();
-        for (JobStatus each : jobs) {
-            JobsReply.Job.Builder job = reply.addJobsBuilder()
-                    .setHost(each.host())
-                    .setName(each.name())
-                    .setDirectory(each.directory())
-                    .setState(each.state().label())
-                    .setDescription(each.description());
-            each.installed().map(JobMapper::toProtobuf).ifPresent(job::setInstalled);
-        }
-        return reply.build();
-    }
-
-    public static JobsReply.Change toProtobuf(JobStatus.Change change) {
-        return JobsReply.Change.newBuilder()
-                .setOrigin(change.id().origin())
-                .setNumber(change.id().number())
-                .setTimeMs(change.time().toEpochMilli())
-                .setMessage(change.message())
-                .setStaged(change.isStaged())
+        return JobsReply.newBuilder()
+                .addAllJobs(jobs.stream().map(RESULTS::message).toList())
                 .build();
     }
 }

@@ -24,7 +24,6 @@ import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 
@@ -94,8 +93,8 @@ public final class ConsumerCodec {
         }
     }
 
-    /// @param entriesHash see [dev.rumor.keys.replica.MemberEntries#hash]; empty for a member of release 0.6
-    public record Results(List<Result> all, OptionalLong entriesHash) {}
+    /// @param entriesHash see [dev.rumor.keys.replica.MemberEntries#hash]
+    public record Results(List<Result> all, long entriesHash) {}
 
     /// @param client empty for an admin
     public record Dismissal(String host, String name, Optional<String> client) {}
@@ -199,7 +198,7 @@ public final class ConsumerCodec {
                                                 each.getBeganLater())
                                         .withProcesses(each.getFurtherProcesses() + 1L))
                                 .toList(),
-                        answer.hasEntriesHash() ? OptionalLong.of(answer.getEntriesHash()) : OptionalLong.empty()));
+                        answer.getEntriesHash()));
     }
 
     public static byte[] encode(Listing listing) {
@@ -223,7 +222,8 @@ public final class ConsumerCodec {
         reply.getConsumersBuilderList().forEach(ConsumersReply.Status.Builder::clearTopics);
         if (isTooLarge(reply)) {
             reply.getConsumersBuilderList()
-                    .forEach(each -> each.clearLastFailure().setDescription(shorten(each.getDescription())));
+                    .forEach(each ->
+                            each.clearLastFailure().clearWarning().setDescription(shorten(each.getDescription())));
         }
         return reply.build().toByteArray();
     }

@@ -1,5 +1,7 @@
 package dev.rumor.wire.questions;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobStatus;
@@ -9,13 +11,11 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
-import dev.rumor.wire.mapping.JobMapper;
 import dev.rumor.wire.records.OriginCodec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -111,7 +111,7 @@ public final class JobCodec {
             JobsReply.Job.Builder job =
                     reply.addJobsBuilder().setId(id).setState(each.state()).setDescription(each.description());
             job.setFurtherProcesses(each.processes() - 1);
-            each.installed().map(JobMapper::toProtobuf).ifPresent(job::setInstalled);
+            each.installed().map(RESULTS::message).ifPresent(job::setInstalled);
         });
         return reply;
     }
@@ -141,6 +141,6 @@ public final class JobCodec {
                                                 each.getDescription())
                                         .withProcesses(each.getFurtherProcesses() + 1L))
                                 .toList(),
-                        reply.hasEntriesHash() ? OptionalLong.of(reply.getEntriesHash()) : OptionalLong.empty()));
+                        reply.getEntriesHash()));
     }
 }

@@ -1,28 +1,32 @@
 package dev.rumor.broadcasts.consumers;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.proto.client.v2.HandlingReply;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class BatchResultsTest {
 
-    private static ConsumerResult result(String host, State state) {
-        return new ConsumerResult(host, "purge", state, state.label(), Optional.empty());
+    private static ConsumerResult handled(String host, int processes) {
+        return RESULTS.result(HandlingReply.Result.newBuilder()
+                .setHost(host)
+                .setName("purge")
+                .setState("handled")
+                .setFurtherProcesses(processes - 1)
+                .build());
     }
 
     @Test
     void eachProcessCountsOnceForAllTopicsUnlessOneHasFailed() {
-        ConsumerResult first = result("n1", State.HANDLED);
-        ConsumerResult second = result("n2", State.HANDLED);
-        ConsumerResult failed = result("n2", State.FAILED);
-        var byTopic = Map.of("a", List.of(first, first, second, second), "b", List.of(first, first, first, failed));
+        ConsumerResult failed = RESULTS.result("n2", "purge", State.FAILED, "failed");
+        var byTopic = Map.of("a", List.of(handled("n1", 2), handled("n2", 2)), "b", List.of(handled("n1", 3), failed));
 
-        assertThat(BatchResults.combine(new TreeMap<>(byTopic))).containsExactly(first, first, first, failed);
+        assertThat(BatchResults.combine(new TreeMap<>(byTopic))).containsExactly(handled("n1", 3), failed);
     }
 }

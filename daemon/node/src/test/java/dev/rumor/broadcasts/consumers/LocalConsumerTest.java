@@ -58,7 +58,7 @@ import org.slf4j.helpers.NOPLogger;
 class LocalConsumerTest {
 
     private static final byte[] PAYLOAD = "/prices".getBytes(UTF_8);
-    private static final ConsumerClient CLIENT = client("web", ClientProcess.UNKNOWN);
+    private static final ConsumerClient CLIENT = client("web", new ClientProcess(1, "", false));
 
     private final TestNodes nodes = new TestNodes();
     private final AtomicLong clock = new AtomicLong(System.currentTimeMillis());
@@ -105,8 +105,8 @@ class LocalConsumerTest {
 
     @Test
     void onlyTheStoppedConsumerOfTheSameJobFileContinuesWithANewToken() {
-        var options = new ConsumerOptions("job", TopicPatterns.of("a"), "now", Optional.empty(), "/jobs/job.toml");
-        ConsumerClient renewed = client("web-2", ClientProcess.UNKNOWN);
+        var options = ConsumerOptions.of("job", "a").file("/jobs/job.toml");
+        ConsumerClient renewed = client("web-2", new ClientProcess(1, "", false));
         ConsumerStream first = onLoop(() -> local.open(options, CLIENT)).join();
         assertThat(onLoop(() -> local.open(options, renewed))).isCompletedExceptionally();
 
@@ -287,11 +287,11 @@ class LocalConsumerTest {
 
     // --- attempts
 
-    private static final ConsumerClient OTHER_CONNECTION = client("web", ClientProcess.UNKNOWN);
+    private static final ConsumerClient OTHER_CONNECTION = client("web", new ClientProcess(1, "", false));
 
     private ConsumerClient connect(long number) {
         var client = new ConsumerClient(
-                "web", new ConsumerConnection(ClientProcess.UNKNOWN, number, false), false, Optional::empty);
+                "web", new ConsumerConnection(new ClientProcess(1, "", false), number, false), false, Optional::empty);
         stream = open(ConsumerOptions.of("purge"), client);
         return client;
     }
@@ -408,7 +408,7 @@ class LocalConsumerTest {
 
     @Test
     void aNewTokenContinuesAStoppedConsumerOfARevokedOne() {
-        ConsumerClient renewed = client("web-2", ClientProcess.UNKNOWN);
+        ConsumerClient renewed = client("web-2", new ClientProcess(1, "", false));
         RecordId waiting = deliver();
         close(stream);
         assertThat(onLoop(() -> local.open(ConsumerOptions.of("purge"), renewed)))
@@ -432,7 +432,7 @@ class LocalConsumerTest {
 
     @Test
     void aMissingJobFileKeepsAConsumerThatHasWaitingRecords() {
-        var options = new ConsumerOptions("purge", TopicPatterns.ALL, "now", Optional.empty(), "/jobs/purge.toml");
+        var options = ConsumerOptions.of("purge").file("/jobs/purge.toml");
         stream = open(options, CLIENT);
         deliver();
         close(stream);

@@ -1,5 +1,6 @@
 package dev.rumor.tcp.clients;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
 import dev.rumor.client.Member;
-import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.ReservedPorts;
@@ -173,7 +173,7 @@ class ClientHandlerTest {
     @Test
     void aClientCanRequestTheReceiptsOfARecord() {
         RecordId id = client.broadcast("", bytes("a"));
-        assertThat(client.receipts(id)).isEqualTo(new Receipts(1, 1, List.of()));
+        assertThat(client.receipts(id)).isEqualTo(RESULTS.receipts(1, 1, List.of()));
         RecordId unknown = new RecordId("n9~000001", 2);
         assertThatThrownBy(() -> client.receipts(unknown))
                 .hasMessage("this node does not know which members have stored " + unknown);

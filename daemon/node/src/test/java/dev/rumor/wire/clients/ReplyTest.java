@@ -1,5 +1,6 @@
 package dev.rumor.wire.clients;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -18,7 +19,6 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientSide;
-import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
@@ -26,7 +26,6 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
-import dev.rumor.client.JobStatus;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
@@ -57,7 +56,10 @@ import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.client.v2.Failure;
+import dev.rumor.proto.client.v2.HandlingReply;
+import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.client.v2.ReadReply;
 import dev.rumor.proto.client.v2.RolloutInfo;
 import dev.rumor.proto.client.v2.RolloutSpec;
@@ -78,7 +80,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +88,7 @@ class ReplyTest {
     private static final RecordId ID = new RecordId(ORIGIN, SampleMessages.FIRST);
     private static final Instant TIME = Instant.ofEpochMilli(SampleMessages.MILLIS);
     private static final Wait WAIT = Wait.all(Duration.ofSeconds(1));
-    private static final Receipts RECEIPTS = new Receipts(1, 2, List.of("db"));
+    private static final Receipts RECEIPTS = RESULTS.receipts(1, 2, List.of("db"));
     private static final RolloutCall STATUS = RolloutCall.of(RolloutVerb.STATUS, "r1");
     private static final ClusterOperations.Eviction EVICTION = new ClusterOperations.Eviction("db", false, "", false);
 
@@ -121,7 +122,7 @@ class ReplyTest {
         List<Reply> replies = List.of(
                 new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
                 accepted(true, Wait.local()),
-                new Reply.Written(9, new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
+                new Reply.Written(9, RESULTS.acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
                 result(
                         15,
                         RolloutOperations.CONTROL,
@@ -163,7 +164,8 @@ class ReplyTest {
                 new Reply.Purged(
                         61,
                         new Purged(
-                                new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), List.of(Purged.RECORD_LOG)),
+                                RESULTS.acknowledgement(ID, 1, false, Optional.of(RECEIPTS)),
+                                List.of(Purged.RECORD_LOG)),
                         WAIT));
         checkGolden(Stream.of(replies.stream(), repliesAboutDeployments(value), repliesAboutConsumers())
                 .flatMap(each -> each)
@@ -171,19 +173,26 @@ class ReplyTest {
     }
 
     private static Stream<Reply> repliesAboutConsumers() {
-        Handling handling = new Handling(
+        Handling handling = RESULTS.handling(
                 ID,
-                List.of(new ConsumerResult("db", "purge", ConsumerResult.State.HANDLED, "handled", Optional.of("ok"))));
-        ConsumerStatus status = new ConsumerStatus(
-                "db",
-                "purge",
-                "web",
-                List.of("cache.*"),
-                ConsumerStatus.State.FAILING,
-                "failing: exit code 1",
-                OptionalLong.of(3),
-                Optional.of(new ConsumerStatus.LastFailure(ID, "exit code 1", TIME)),
-                Optional.of(Duration.ofHours(1)));
+                List.of(RESULTS.result(HandlingReply.Result.newBuilder()
+                        .setHost("db")
+                        .setName("purge")
+                        .setState("handled")
+                        .setDescription("handled")
+                        .setReply("ok")
+                        .build())));
+        ConsumerStatus status = RESULTS.status(ConsumersReply.Status.newBuilder()
+                .setHost("db")
+                .setName("purge")
+                .setClient("web")
+                .addTopics("cache.*")
+                .setState("failing")
+                .setDescription("failing: exit code 1")
+                .setLag(3)
+                .setLastFailure(RESULTS.message(RESULTS.failure(ID, "exit code 1", TIME)))
+                .setExpiryMs(3_600_000)
+                .build());
         return Stream.of(
                 new Reply.Handled(100, handling),
                 result(101, ConsumerOperations.ACKNOWLEDGE, true),
@@ -193,13 +202,14 @@ class ReplyTest {
                 result(
                         105,
                         JobOperations.LIST,
-                        List.of(new JobStatus(
-                                "db",
-                                "nginx",
-                                "/etc/nginx",
-                                ConsumerStatus.State.RUNNING,
-                                "running",
-                                Optional.of(new JobStatus.Change(ID, TIME, "4f2a9c1", true))))),
+                        List.of(RESULTS.job(JobsReply.Job.newBuilder()
+                                .setHost("db")
+                                .setName("nginx")
+                                .setDirectory("/etc/nginx")
+                                .setState("running")
+                                .setDescription("running")
+                                .setInstalled(RESULTS.message(RESULTS.change(ID, TIME, "4f2a9c1", true)))
+                                .build()))),
                 result(106, JobOperations.AWAIT, handling.consumers()),
                 result(107, JobOperations.RETAIN, true),
                 result(108, JobOperations.RESTART, new RestartRequest.Reply(false, true, "draining")),
@@ -213,7 +223,7 @@ class ReplyTest {
     }
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {
-        Acknowledgement written = new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS));
+        Acknowledgement written = RESULTS.acknowledgement(ID, 1, false, Optional.of(RECEIPTS));
         List<SchemaReport.Violation> violations = List.of(new SchemaReport.Violation("k", "no number"));
         return Stream.of(
                 result(
@@ -336,7 +346,7 @@ class ReplyTest {
 
     private static RevertReport reverted() {
         RevertPlan.Step step = new RevertPlan.Step("k", Optional.of(ID), Optional.of(ID));
-        Acknowledgement written = new Acknowledgement(ID, 1, true, Optional.empty());
+        Acknowledgement written = RESULTS.acknowledgement(ID, 1, true, Optional.empty());
         return new RevertReport(
                 new RevertPlan("plan", List.of(step), 3, 0, 2),
                 new RevertReport.Skipped(List.of(), 0, false),
@@ -431,7 +441,7 @@ class ReplyTest {
 
     private static Reply accepted(boolean isReached, Wait waitFor) {
         Optional<Receipts> receipts = isReached ? Optional.empty() : Optional.of(RECEIPTS);
-        return new Reply.Accepted(2, new Acknowledgement(ID, 2, isReached, receipts), waitFor);
+        return new Reply.Accepted(2, RESULTS.acknowledgement(ID, 2, isReached, receipts), waitFor);
     }
 
     @Test
@@ -450,7 +460,7 @@ class ReplyTest {
     }
 
     private static ReceivedRecord record(String topic, byte[] payload) {
-        return new ReceivedRecord(ID, topic, payload, TIME);
+        return RESULTS.record(ID, topic, payload, TIME);
     }
 
     private static Reply records(List<ReceivedRecord> records) {

@@ -22,7 +22,6 @@ class ConsumerCodecTest {
         return HandlingQuery.parseFrom(encoded);
     }
 
-    /// Release 0.6 ignores a question without a number. Otherwise, it would answer for only one record of a batch.
     @Test
     void theNumbersOfABatchCannotOverflow() {
         HandlingQuery query = HandlingQuery.newBuilder()
@@ -38,7 +37,7 @@ class ConsumerCodecTest {
     }
 
     @Test
-    void release06UnderstandsOnlyAQuestionAboutOneRecord() throws Exception {
+    void onlyAQuestionAboutOneRecordHasANumber() throws Exception {
         byte[] payload = {1, 2, 3};
         assertThat(Subject.checksum(0, ByteBuffer.wrap(payload))).isEqualTo(SentRecord.checksum(payload));
         assertThat(query(10L).getNumber()).isEqualTo(10);

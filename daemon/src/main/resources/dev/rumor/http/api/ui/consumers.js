@@ -4,36 +4,23 @@ import { call, url } from "./api.js";
 import { number } from "./format.js";
 import { usePoll } from "./hooks.js";
 import { Jobs, POLL, byName, byUrgency, isUnknown, summary, toneOf } from "./jobs.js";
-import { Age, Card, Foreign, Listing, Pending, Problem, html, link } from "./widgets.js";
+import { Age, Card, Foreign, Listing, Pending, html, link } from "./widgets.js";
 
 const COLUMNS = ["Host", "Name", "Topics", "State", "Lag", "Last failure"];
-
-// A member of an earlier release prevents questions to the others, but this node still knows its own consumers.
-async function readConsumers(host) {
-  try {
-    return await call(url("v1/consumers", { host }));
-  } catch (refusal) {
-    if (refusal.code !== "needs_upgrade") throw refusal;
-    return { refusal, consumers: host ? undefined : (await call("v1/consumers?host=")).consumers };
-  }
-}
 
 const problemsFirst = (a, b) => byUrgency(a, b) || byName(a.host, b.host) || byName(a.name, b.name);
 
 const Failure = ({ of }) => html`<${Foreign} text=${of.reason || "no reason"} /><p class="soft small"><${Age} time=${of.time} /></p>`;
 
-// The description of a failing consumer would repeat its last failure. That of a temporary one ends with its processes.
-function stateOf({ state, description, temporary }) {
+// The description of a failing consumer would repeat its last failure.
+function stateOf({ state, description, processes, processes_in_state: failing }) {
   if (state !== "failing") return description;
-  return state + (temporary && description.match(/ \([^()]*\)$/)?.[0] || "");
+  return processes ? `${state} (${failing < processes ? `${failing} of ` : ""}${processes} ${processes === 1 ? "process" : "processes"})` : state;
 }
 
-function State({ consumer }) {
-  const [description, warning] = consumer.description.split("; warning: ");
-  return html`
-    <span class="badge ${toneOf(consumer)}"><${Foreign} text=${stateOf({ ...consumer, description })} /></span>
-    ${warning && html`<p class="soft small"><${Foreign} text=${warning} /></p>`}`;
-}
+const State = ({ consumer }) => html`
+  <span class="badge ${toneOf(consumer)}"><${Foreign} text=${stateOf(consumer)} /></span>
+  ${consumer.warning && html`<p class="soft small"><${Foreign} text=${consumer.warning} /></p>`}`;
 
 const row = consumer => html`
   <tr key="${consumer.host} ${consumer.name}">
@@ -45,20 +32,19 @@ const row = consumer => html`
     <td class="last-failure">${consumer.last_failure ? html`<${Failure} of=${consumer.last_failure} />` : isUnknown(consumer) && "unknown"}</td>
   </tr>`;
 
-const words = consumer => [consumer.host, consumer.name, consumer.description, consumer.last_failure?.reason, ...consumer.topics];
+const words = consumer => [consumer.host, consumer.name, consumer.description, consumer.warning, consumer.last_failure?.reason, ...consumer.topics];
 
 export function Consumers({ query: { host } }) {
   const { secured, isAdmin } = useAccess();
-  const result = usePoll(() => readConsumers(host), [host], POLL), refusal = result.data?.refusal;
-  const consumers = result.data?.consumers?.toSorted(problemsFirst);
-  const title = host ? `Consumers of ${host}` : refusal ? "Consumers of this node" : "Consumers";
+  const result = usePoll(() => call(url("v1/consumers", { host })), [host], POLL);
+  const consumers = result.data?.consumers.toSorted(problemsFirst);
+  const title = host ? `Consumers of ${host}` : "Consumers";
   const aside = html`
     <p>${consumers && summary(consumers, "consumer")} ${host && html`<a href=${link("consumers")}>All hosts</a>`}
       ${" "}<button class="quiet" onClick=${result.reload}>Refresh</button></p>`;
   return html`
     <${Card} id="consumers" title=${title} aside=${aside}>
       <${Pending} of=${result} />
-      <${Problem} error=${refusal}><br />The consumers of other members are unknown.<//>
       ${consumers && html`<${Listing} items=${consumers} noun="consumer" columns=${COLUMNS} words=${words} row=${row} />`}
       ${secured && !isAdmin && html`<p class="soft small">Your token can hide jobs and consumers.</p>`}
     <//>

@@ -28,7 +28,7 @@ export function verdict({ handled, hosts, handled_hosts, consumers }) {
 function groups(results) {
   const byKey = Map.groupBy(results, each => JSON.stringify([each.name, each.state, each.description, each.reply]));
   return [...byKey]
-    .map(([key, all]) => ({ ...all[0], key, hosts: new Set(all.map(each => each.host)), processes: all.length }))
+    .map(([key, all]) => ({ ...all[0], key, hosts: new Set(all.map(each => each.host)), processes: all.reduce((sum, each) => sum + each.processes, 0) }))
     .sort((a, b) => TONES.indexOf(toneOf(a)) - TONES.indexOf(toneOf(b)) || byName(a.name, b.name) || b.hosts.size - a.hosts.size);
 }
 

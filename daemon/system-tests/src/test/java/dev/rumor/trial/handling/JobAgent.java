@@ -70,7 +70,7 @@ final class JobAgent extends Agent {
 
     private void report(JobReport.Result result) {
         reporter.setProcess(process);
-        reporter.describeJob(new JobReport(
+        reporter.describeJob(new JobReport(false, 
                 "/jobs/" + name + ".toml",
                 "/live/" + name,
                 List.of(name + "/"),

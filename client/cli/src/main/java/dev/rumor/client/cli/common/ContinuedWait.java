@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.common;
 
-import dev.rumor.client.ConsumerMessages;
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.Handling;
@@ -10,7 +11,6 @@ import dev.rumor.client.RumorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -51,7 +51,7 @@ public final class ContinuedWait {
             try {
                 members = wait.members();
                 List<ConsumerResult> results = wait.withEarlier(request.apply(daemon.current(), time));
-                if (!results.contains(ConsumerMessages.WAIT_CUT_SHORT) || !wait.continuesAfter(results)) {
+                if (results.stream().noneMatch(ConsumerResult::isCutShort) || !wait.continuesAfter(results)) {
                     return results;
                 }
             } catch (RumorException e) {
@@ -107,12 +107,12 @@ public final class ContinuedWait {
                 all.add(old);
             }
         }
-        if (!openHosts.isEmpty() && !present.contains(ConsumerMessages.WAIT_CUT_SHORT)) {
+        if (!openHosts.isEmpty() && present.stream().noneMatch(ConsumerResult::isCutShort)) {
             Set<String> gone = new TreeSet<>(openHosts);
             gone.removeAll(members());
             all.forEach(each -> gone.remove(each.host()));
             String description = "unknown: it has left the cluster while the sender's daemon restarted";
-            gone.forEach(host -> all.add(new ConsumerResult(host, "", State.UNKNOWN, description, Optional.empty())));
+            gone.forEach(host -> all.add(RESULTS.result(host, "", State.UNKNOWN, description)));
         }
         return all;
     }

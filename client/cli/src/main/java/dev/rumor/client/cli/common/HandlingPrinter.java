@@ -37,8 +37,7 @@ public final class HandlingPrinter {
                 + Quantity.number(Handling.hosts(results))
                 + (results.stream().anyMatch(each -> each.host().isEmpty()) ? " known hosts" : " hosts")
                 + describeProcesses(results));
-        if (!results.isEmpty()
-                && results.stream().allMatch(each -> each.description().equals("ended"))) {
+        if (!results.isEmpty() && results.stream().allMatch(ConsumerResult::hasEnded)) {
             out.println("  no process has reported a result, because all of them have ended");
         }
         Table unhandled = new Table();

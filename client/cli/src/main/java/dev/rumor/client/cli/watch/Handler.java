@@ -41,9 +41,8 @@ public record Handler(
 
     /// Returns the outcome of a record or a gap for which no command may run. The lost records of a gap have no known
     /// age.
-    ///
-    /// @param key of its origin; empty if it is unknown
-    Optional<Outcome> refuse(ReadEvent event, String key, Instant now) {
+    Optional<Outcome> refuse(ReadEvent event, Instant now) {
+        String key = event.originKey();
         RecordId first = Acknowledger.records(event).first();
         String member = first.node();
         // A gap with this tag can hide records of any member.

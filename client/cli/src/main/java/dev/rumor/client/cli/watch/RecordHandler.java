@@ -7,7 +7,6 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.WorkGate;
-import dev.rumor.client.security.OriginKeys;
 import dev.rumor.client.text.Quantity;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,7 +49,6 @@ public final class RecordHandler {
     }
 
     private final Handler handler;
-    private final OriginKeys keys;
     private final Clock clock;
     private final Duration firstPause;
     private final Consumer<String> log;
@@ -64,11 +62,9 @@ public final class RecordHandler {
     /// Whether an acknowledgement can still be on its way. It must arrive before the next attempt begins.
     private boolean mustFlush;
 
-    /// @param keys with which the consumer is opened
     /// @param firstPause follows the first failure; each further pause is twice as long
-    public RecordHandler(Handler handler, OriginKeys keys, Clock clock, Duration firstPause, Consumer<String> log) {
+    public RecordHandler(Handler handler, Clock clock, Duration firstPause, Consumer<String> log) {
         this.handler = handler;
-        this.keys = keys;
         this.clock = clock;
         this.firstPause = firstPause;
         this.log = log;
@@ -164,7 +160,7 @@ public final class RecordHandler {
     }
 
     private Optional<Outcome> skip(ReadEvent event) {
-        Optional<Outcome> refusal = handler.refuse(event, keys.last(), clock.instant());
+        Optional<Outcome> refusal = handler.refuse(event, clock.instant());
         refusal.ifPresent(each -> log(event, each.kind().label() + ": " + each.text()));
         return refusal;
     }

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.common;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ConsumerResult;
@@ -7,7 +8,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,12 +45,8 @@ class HandledKeysTest {
 
     private static List<ConsumerResult> results(String states) {
         return Stream.of(states.split(" "))
-                .map(each -> new ConsumerResult(
-                        "n1",
-                        "job:shop",
-                        ConsumerResult.State.valueOf(each.toUpperCase(Locale.ROOT)),
-                        each,
-                        Optional.empty()))
+                .map(each -> RESULTS.result(
+                        "n1", "job:shop", ConsumerResult.State.valueOf(each.toUpperCase(Locale.ROOT)), each))
                 .toList();
     }
 }

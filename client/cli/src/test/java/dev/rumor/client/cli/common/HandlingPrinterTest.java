@@ -1,30 +1,41 @@
 package dev.rumor.client.cli.common;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.ConsumerResult;
+import dev.rumor.proto.client.v2.HandlingReply;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HandlingPrinterTest {
 
-    private static String print(String description) {
+    private static String print(boolean hasEnded, int furtherProcesses) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Output out = new Output(bytes);
         HandlingPrinter.print(
-                List.of(new ConsumerResult("n1", "purge", ConsumerResult.State.HANDLED, description, Optional.empty())),
+                List.of(RESULTS.result(HandlingReply.Result.newBuilder()
+                        .setHost("n1")
+                        .setName("purge")
+                        .setState("handled")
+                        .setEnded(hasEnded)
+                        .setFurtherProcesses(furtherProcesses)
+                        .build())),
                 out);
         out.flush();
         return bytes.toString(UTF_8);
     }
 
     @Test
+    void theNumberOfProcessesHasNoLimit() {
+        assertThat(print(false, 49_999)).isEqualTo("handled on 1 of 1 hosts (50,000 processes)\n");
+    }
+
+    @Test
     void aWaitSaysSoIfAllProcessesHaveEndedWithoutAResult() {
-        assertThat(print("handled")).isEqualTo("handled on 1 of 1 hosts\n");
-        assertThat(print("ended"))
+        assertThat(print(false, 0)).isEqualTo("handled on 1 of 1 hosts\n");
+        assertThat(print(true, 0))
                 .isEqualTo("handled on 1 of 1 hosts\n"
                         + "  no process has reported a result, because all of them have ended\n");
     }

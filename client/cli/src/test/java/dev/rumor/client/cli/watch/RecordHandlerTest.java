@@ -1,17 +1,15 @@
 package dev.rumor.client.cli.watch;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.Acknowledger;
 import dev.rumor.client.Attempt;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
-import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
-import dev.rumor.client.security.OriginKeys;
 import dev.rumor.client.security.TrustedOrigins;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +51,7 @@ class RecordHandlerTest {
     private Duration timeout;
     private long attempts;
     private Duration maxAge;
+    private final Map<String, String> keysByOrigin = new HashMap<>();
     private List<String> origins = List.of();
     private boolean replies;
 
@@ -179,7 +178,7 @@ class RecordHandlerTest {
 
     @Test
     void aGapRunsOnlyItsOwnCommand() throws Exception {
-        ReadEvent gap = new ReadEvent.Gap(new RecordRange(ID, 5), "");
+        ReadEvent gap = RESULTS.gap(new RecordRange(ID, 5), "", "");
         run(": >record", gap);
         assertThat(log).containsExactly("gap: no longer available: " + ID + "..000000000005");
 
@@ -213,8 +212,8 @@ class RecordHandlerTest {
     private void trustKey(String... names) {
         origins = new ArrayList<>(List.of(names));
         origins.add(KEY);
-        consumer.keysByOrigin.put(ID.origin(), KEY);
-        consumer.keysByOrigin.put(SAME_NAME.origin(), "key:" + "Q".repeat(43));
+        keysByOrigin.put(ID.origin(), KEY);
+        keysByOrigin.put(SAME_NAME.origin(), "key:" + "Q".repeat(43));
     }
 
     @Test
@@ -241,7 +240,7 @@ class RecordHandlerTest {
         trustKey();
         gapCommand = "true";
         for (RecordId each : List.of(SAME_NAME, UNKNOWN, ID, new RecordId("n2~000000", 1))) {
-            run("false", new ReadEvent.Gap(new RecordRange(each, 5), ""));
+            run("false", RESULTS.gap(new RecordRange(each, 5), "", keyOf(each)));
         }
 
         assertThat(consumer.outcomes)
@@ -260,12 +259,16 @@ class RecordHandlerTest {
         assertThat(log).containsExactly("record " + ID + ": warning: the reply was cut to its limit of 1,024 bytes");
     }
 
-    private static ReadEvent record(RecordId id, String text) {
+    private String keyOf(RecordId id) {
+        return keysByOrigin.getOrDefault(id.origin(), "");
+    }
+
+    private ReadEvent record(RecordId id, String text) {
         return record(id, "", text.getBytes(UTF_8));
     }
 
-    private static ReadEvent record(RecordId id, String topic, byte[] payload) {
-        return new ReadEvent.Received(new ReceivedRecord(id, topic, payload, TIME), "");
+    private ReadEvent record(RecordId id, String topic, byte[] payload) {
+        return RESULTS.received(RESULTS.record(id, topic, payload, TIME), "", keyOf(id));
     }
 
     private String inHome(String command) {
@@ -284,8 +287,7 @@ class RecordHandlerTest {
                 new TrustedOrigins(origins),
                 replies);
         InstantSource clock = () -> now;
-        new RecordHandler(options, consumer.keys, clock.withZone(ZoneOffset.UTC), Duration.ofMillis(1), log::add)
-                .run(consumer, 0);
+        new RecordHandler(options, clock.withZone(ZoneOffset.UTC), Duration.ofMillis(1), log::add).run(consumer, 0);
     }
 
     /// It ends after its last event.
@@ -293,8 +295,6 @@ class RecordHandlerTest {
         final Deque<Attempt.Answer> answers = new ArrayDeque<>();
 
         final Deque<ReadEvent> events = new ArrayDeque<>();
-        final OriginKeys keys = OriginKeys.unused();
-        final Map<String, String> keysByOrigin = new HashMap<>();
         final List<Outcome> outcomes = new ArrayList<>();
         Runnable onAcknowledge = () -> {};
         Runnable onBegin = () -> {};
@@ -316,15 +316,12 @@ class RecordHandlerTest {
 
         @Override
         public boolean hasNext() {
-
             return isReady();
         }
 
         @Override
         public ReadEvent next() {
             isConnected = true;
-            keys.setLast(keysByOrigin.getOrDefault(
-                    Acknowledger.records(events.element()).first().origin(), ""));
             return events.remove();
         }
 

@@ -10,11 +10,23 @@ final class MissingValue extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
+    /// Null unless the value is a key.
+    final @Nullable String key;
+
     MissingValue(String kind, @Nullable Object name) {
-        this(kind + " " + Values.describe(name));
+        this(kind, name, null);
     }
 
-    private MissingValue(String subject) {
-        super("the " + subject + " does not exist" + JinjaHints.forUnknown(subject), null, false, false);
+    private MissingValue(String kind, @Nullable Object name, @Nullable String key) {
+        super(describe(kind + " " + Values.describe(name)), null, false, false);
+        this.key = key;
+    }
+
+    static MissingValue ofKey(String key) {
+        return new MissingValue("key", key, key);
+    }
+
+    private static String describe(String subject) {
+        return "the " + subject + " does not exist" + JinjaHints.forUnknown(subject);
     }
 }

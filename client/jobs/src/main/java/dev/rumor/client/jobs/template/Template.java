@@ -53,8 +53,7 @@ final class Template {
             while (cause instanceof PebbleException && cause.getCause() != null) {
                 cause = cause.getCause();
             }
-            throw new TemplateException(
-                    name, rendering.line, String.valueOf(cause.getMessage()), cause instanceof LimitExceeded);
+            throw new TemplateException(name, rendering.line, cause);
         }
     }
 
