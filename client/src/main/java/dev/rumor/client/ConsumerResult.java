@@ -1,14 +1,14 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.HandlingReply;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The result of one consumer or job for one record.
 @NullMarked
-public final class ConsumerResult extends ResultValue {
+public final class ConsumerResult extends WrappedResult<HandlingReply.Result> {
 
     /// Later releases can add states, so a `switch` needs a `default`.
     public enum State {
@@ -44,11 +44,10 @@ public final class ConsumerResult extends ResultValue {
         }
     }
 
-    final HandlingReply.Result message;
     private final State state;
 
     ConsumerResult(HandlingReply.Result message) {
-        this.message = message;
+        super(message);
         this.state = ConsumerMessages.resultState(message.getState());
     }
 
@@ -88,10 +87,5 @@ public final class ConsumerResult extends ResultValue {
     /// Whether this result says that the daemon has stopped during the wait. Wait again when it is back.
     public boolean isCutShort() {
         return message.getCutShort();
-    }
-
-    @Override
-    List<Object> content() {
-        return List.of(message);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// A consumer at one moment.
 @NullMarked
-public final class ConsumerStatus extends ResultValue {
+public final class ConsumerStatus extends WrappedResult<ConsumersReply.Status> {
 
     /// Later releases can add states, so a `switch` needs a `default`.
     public enum State {
@@ -30,13 +31,12 @@ public final class ConsumerStatus extends ResultValue {
         }
     }
 
-    public static final class LastFailure extends ResultValue {
+    public static final class LastFailure extends WrappedResult<ConsumersReply.LastFailure> {
 
-        final ConsumersReply.LastFailure message;
         private final RecordId id;
 
         LastFailure(ConsumersReply.LastFailure message) {
-            this.message = message;
+            super(message);
             this.id = new RecordId(message.getOrigin(), message.getNumber());
         }
 
@@ -51,18 +51,12 @@ public final class ConsumerStatus extends ResultValue {
         public Instant time() {
             return Instant.ofEpochMilli(message.getTimeMs());
         }
-
-        @Override
-        List<Object> content() {
-            return List.of(message);
-        }
     }
 
-    final ConsumersReply.Status message;
     private final Optional<LastFailure> lastFailure;
 
     ConsumerStatus(ConsumersReply.Status message) {
-        this.message = message;
+        super(message);
         this.lastFailure =
                 message.hasLastFailure() ? Optional.of(new LastFailure(message.getLastFailure())) : Optional.empty();
     }
@@ -130,10 +124,5 @@ public final class ConsumerStatus extends ResultValue {
     public boolean needsAttention() {
         State state = state();
         return state == State.STUCK || state == State.FAILING || state == State.STOPPED && message.getLag() > 0;
-    }
-
-    @Override
-    List<Object> content() {
-        return List.of(message);
     }
 }

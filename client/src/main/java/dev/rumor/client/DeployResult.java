@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.RolloutReply;
 import java.util.List;
 import java.util.Optional;
@@ -7,17 +8,16 @@ import org.jspecify.annotations.NullMarked;
 
 /// The start of a deployment, or its dry run.
 @NullMarked
-public final class DeployResult {
+public final class DeployResult extends WrappedResult<RolloutReply> {
 
-    final RolloutReply reply;
     private final Optional<RolloutReport> rollout;
     private final List<KeyValue> previous;
 
     /// @throws IllegalArgumentException if the message is invalid
-    DeployResult(RolloutReply reply) {
-        this.reply = reply;
-        this.rollout = reply.hasStatus() ? Optional.of(new RolloutReport(reply.getStatus())) : Optional.empty();
-        this.previous = reply.getPreviousList().stream()
+    DeployResult(RolloutReply message) {
+        super(message);
+        this.rollout = message.hasStatus() ? Optional.of(new RolloutReport(message.getStatus())) : Optional.empty();
+        this.previous = message.getPreviousList().stream()
                 .map(value -> KeyMessages.fromProtobuf(value, KeyAttributes.NONE))
                 .toList();
     }
@@ -44,16 +44,16 @@ public final class DeployResult {
 
     /// The number of keys of the plan that already have the wanted value.
     public int unchanged() {
-        return reply.getUnchanged();
+        return message.getUnchanged();
     }
 
     public boolean isDryRun() {
-        return reply.getDryRun();
+        return message.getDryRun();
     }
 
     /// Sentences for the operator about readers that the deployment does not wait for.
     public List<String> warnings() {
-        return reply.getWarningsList();
+        return message.getWarningsList();
     }
 
     @Override

@@ -1,26 +1,25 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.JobsReply;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// A job of `rumor apply` at one moment.
 @NullMarked
-public final class JobStatus extends ResultValue {
+public final class JobStatus extends WrappedResult<JobsReply.Job> {
 
     /// Distinguishes a job from a consumer of broadcasts, in [ConsumerResult#name] and [RumorClient#removeConsumer].
     public static final String PREFIX = "job:";
 
     /// The newest write or deletion among the keys from which the files of a job were made.
-    public static final class Change extends ResultValue {
+    public static final class Change extends WrappedResult<JobsReply.Change> {
 
-        final JobsReply.Change message;
         private final RecordId id;
 
         Change(JobsReply.Change message) {
-            this.message = message;
+            super(message);
             this.id = new RecordId(message.getOrigin(), message.getNumber());
         }
 
@@ -41,18 +40,12 @@ public final class JobStatus extends ResultValue {
         public boolean isStaged() {
             return message.getStaged();
         }
-
-        @Override
-        List<Object> content() {
-            return List.of(message);
-        }
     }
 
-    final JobsReply.Job message;
     private final Optional<Change> installed;
 
     JobStatus(JobsReply.Job message) {
-        this.message = message;
+        super(message);
         this.installed = JobMessages.installed(message);
     }
 
@@ -85,10 +78,5 @@ public final class JobStatus extends ResultValue {
     /// Whether the job is stuck, failing or stopped.
     public boolean needsAttention() {
         return state() != ConsumerStatus.State.RUNNING && state() != ConsumerStatus.State.UNKNOWN;
-    }
-
-    @Override
-    List<Object> content() {
-        return List.of(message);
     }
 }

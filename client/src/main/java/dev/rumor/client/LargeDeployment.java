@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Wrapping;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan pl
         if (!isDryRun && !unchanged.isEmpty() && !findUnchanged().containsAll(unchanged)) {
             throw withdraw(result);
         }
-        return new DeployResult(result.reply.toBuilder()
+        return new DeployResult(Wrapping.message(result).toBuilder()
                 .setUnchanged(result.unchanged() + unchanged.size())
                 .build());
     }

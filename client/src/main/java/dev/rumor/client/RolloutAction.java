@@ -1,16 +1,16 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.RolloutInfo;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// A request with which a client has changed a rollout after its start.
 @NullMarked
-public final class RolloutAction {
+public final class RolloutAction extends WrappedResult<RolloutInfo.Action> {
 
     public enum Kind {
         APPROVE,
@@ -26,11 +26,10 @@ public final class RolloutAction {
     }
 
     private final Kind kind;
-    private final RolloutInfo.Action message;
 
     private RolloutAction(Kind kind, RolloutInfo.Action message) {
+        super(message);
         this.kind = kind;
-        this.message = message;
     }
 
     /// Empty for an action of a later release.
@@ -54,16 +53,6 @@ public final class RolloutAction {
     /// From the clock of the member that has accepted the request.
     public Instant time() {
         return Instant.ofEpochMilli(message.getTimeMs());
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof RolloutAction action && message.equals(action.message);
-    }
-
-    @Override
-    public int hashCode() {
-        return message.hashCode();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import static dev.rumor.client.RolloutMessages.request;
 
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -91,7 +92,7 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
             RolloutInfo.Builder info = reply.getStatus().toBuilder();
             info.getPlanBuilder()
                     .clearChanges()
-                    .addAllChanges(last.info.getPlan().getChangesList());
+                    .addAllChanges(Wrapping.message(last).getPlan().getChangesList());
             return new RolloutReport(info.build());
         });
     }

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.RolloutInfo;
 import java.time.Duration;
@@ -10,11 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// A rollout as one node sees it: its plan, its hosts, the evidence for its values, and its next steps.
 @NullMarked
-public final class RolloutReport {
+public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
     public enum State {
         RUNNING,
@@ -91,13 +91,12 @@ public final class RolloutReport {
     }
 
     /// A member that the rollout has selected.
-    public static final class Host {
+    public static final class Host extends WrappedResult<RolloutInfo.Host> {
 
-        private final RolloutInfo.Host message;
         private final HostState state;
 
         private Host(RolloutInfo.Host message) {
-            this.message = message;
+            super(message);
             this.state = Labels.parseInRollout(HostState.values(), message.getState(), "state of a host");
         }
 
@@ -129,28 +128,16 @@ public final class RolloutReport {
         }
 
         @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Host host && message.equals(host.message);
-        }
-
-        @Override
-        public int hashCode() {
-            return message.hashCode();
-        }
-
-        @Override
         public String toString() {
             return name() + " " + state.label();
         }
     }
 
     /// The terms that a deployment adds to a rollout.
-    public static final class Deployment {
-
-        private final RolloutInfo.Deployment message;
+    public static final class Deployment extends WrappedResult<RolloutInfo.Deployment> {
 
         private Deployment(RolloutInfo.Deployment message) {
-            this.message = message;
+            super(message);
         }
 
         public boolean allowsUntested() {
@@ -168,20 +155,20 @@ public final class RolloutReport {
         }
     }
 
-    final RolloutInfo info;
     private final State state;
     private final List<RolloutStage> stages;
     private final List<Host> hosts;
     private final Map<String, Coverage> coverage;
 
     /// @throws IllegalArgumentException if the message is invalid
-    RolloutReport(RolloutInfo info) {
-        this.info = info;
-        this.state = Labels.parseInRollout(State.values(), info.getState(), "state");
-        this.stages =
-                info.getPlan().getStagesList().stream().map(RolloutStage::parse).toList();
-        this.hosts = info.getHostsList().stream().map(Host::new).toList();
-        this.coverage = info.getCoverageMap().entrySet().stream()
+    RolloutReport(RolloutInfo message) {
+        super(message);
+        this.state = Labels.parseInRollout(State.values(), message.getState(), "state");
+        this.stages = message.getPlan().getStagesList().stream()
+                .map(RolloutStage::parse)
+                .toList();
+        this.hosts = message.getHostsList().stream().map(Host::new).toList();
+        this.coverage = message.getCoverageMap().entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey, each -> Labels.parse(each.getValue(), Coverage.UNKNOWN)));
     }
@@ -189,37 +176,37 @@ public final class RolloutReport {
     // --- the plan
 
     public String id() {
-        return info.getId();
+        return message.getId();
     }
 
     /// Empty if it is not known.
     public String author() {
-        return info.getAuthor();
+        return message.getAuthor();
     }
 
     /// Whether the author is the name of a token or certificate.
     public boolean isAuthorVerified() {
-        return info.getAuthorVerified();
+        return message.getAuthorVerified();
     }
 
     public String message() {
-        return info.getPlan().getMessage();
+        return message.getPlan().getMessage();
     }
 
     public Instant started() {
-        return Instant.ofEpochMilli(info.getStartedMs());
+        return Instant.ofEpochMilli(message.getStartedMs());
     }
 
     /// The changes of the keys that the client may get. Each call copies the values.
     public List<KeyChange> changes() {
-        return info.getPlan().getChangesList().stream()
+        return message.getPlan().getChangesList().stream()
                 .map(KeyMessages::fromProtobuf)
                 .toList();
     }
 
     /// The keys of [#changes].
     public List<String> keys() {
-        return info.getPlan().getChangesList().stream()
+        return message.getPlan().getChangesList().stream()
                 .map(each -> each.getKey())
                 .toList();
     }
@@ -227,7 +214,7 @@ public final class RolloutReport {
     /// The number of the other keys. Unless it is zero, the message and the details of failures are hidden too,
     /// because they can quote a value.
     public int hiddenKeys() {
-        return info.getHiddenKeys();
+        return message.getHiddenKeys();
     }
 
     public List<RolloutStage> stages() {
@@ -235,28 +222,28 @@ public final class RolloutReport {
     }
 
     public Duration soak() {
-        return Duration.ofMillis(info.getPlan().getSoakMs());
+        return Duration.ofMillis(message.getPlan().getSoakMs());
     }
 
     /// How many selected members may stay silent without pausing the rollout.
     public int tolerated() {
-        return info.getPlan().getTolerated();
+        return message.getPlan().getTolerated();
     }
 
     /// The services that the plan has named.
     public List<String> services() {
-        return info.getServicesList();
+        return message.getServicesList();
     }
 
     /// Empty for a plain rollout.
     public Optional<Deployment> deployment() {
-        return info.hasDeployment() ? Optional.of(new Deployment(info.getDeployment())) : Optional.empty();
+        return message.hasDeployment() ? Optional.of(new Deployment(message.getDeployment())) : Optional.empty();
     }
 
     /// Whether a selected member had a passing check at the start, or was the starting member and had a
     /// `watch --exec`. Such a command on another member is a gate too, but is not known in advance.
     public boolean hasGates() {
-        return info.getHasGates();
+        return message.getHasGates();
     }
 
     // --- the progress
@@ -267,7 +254,7 @@ public final class RolloutReport {
 
     /// Why the rollout is paused or has ended; may be empty.
     public String reason() {
-        return info.getReason();
+        return message.getReason();
     }
 
     /// The reason without the output of a failed gate, which can quote any value that the program of the gate reads.
@@ -277,12 +264,12 @@ public final class RolloutReport {
 
     /// The index of the current or last stage in [#stages], from 0.
     public int stage() {
-        return info.getStage();
+        return message.getStage();
     }
 
     /// The member that begins the next stage.
     public String advancingMember() {
-        return info.getAdvancingMember();
+        return message.getAdvancingMember();
     }
 
     /// All selected members, sorted by stage and name.
@@ -297,34 +284,35 @@ public final class RolloutReport {
 
     /// Completes the words "waiting for"; empty after the end.
     public String waitingFor() {
-        return info.getWaitingFor();
+        return message.getWaitingFor();
     }
 
     /// Whether the rollout is paused until a client approves the current stage.
     public boolean awaitsApproval() {
-        return info.getAwaitsApproval();
+        return message.getAwaitsApproval();
     }
 
     /// The soak time that the current and the later stages still need.
     public Duration remaining() {
-        return Duration.ofMillis(info.getRemainingMs());
+        return Duration.ofMillis(message.getRemainingMs());
     }
 
     /// The requests with which clients have changed the rollout, the oldest first.
     public List<RolloutAction> actions() {
-        return info.getActionsList().stream().flatMap(RolloutAction::of).toList();
+        return message.getActionsList().stream().flatMap(RolloutAction::of).toList();
     }
 
     /// Whether the reports differ in more than the remaining time.
     public boolean hasChangedSince(RolloutReport earlier) {
-        return !earlier.info.equals(
-                info.toBuilder().setRemainingMs(earlier.info.getRemainingMs()).build());
+        return !earlier.message.equals(message.toBuilder()
+                .setRemainingMs(earlier.message.getRemainingMs())
+                .build());
     }
 
     // --- the result
 
     public Optional<Instant> ended() {
-        return info.hasEndedMs() ? Optional.of(Instant.ofEpochMilli(info.getEndedMs())) : Optional.empty();
+        return message.hasEndedMs() ? Optional.of(Instant.ofEpochMilli(message.getEndedMs())) : Optional.empty();
     }
 
     /// Whether the rollout has completed. A deployment must also have tested each key that has users, unless its
@@ -360,17 +348,7 @@ public final class RolloutReport {
 
     /// The number of keys that are [Coverage#UNTESTED], including hidden ones.
     public int untestedKeys() {
-        return info.getUntestedKeys();
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof RolloutReport report && info.equals(report.info);
-    }
-
-    @Override
-    public int hashCode() {
-        return info.hashCode();
+        return message.getUntestedKeys();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.rumor.fuzz;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +18,7 @@ import dev.rumor.client.Pacing;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.TaggedAddress;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.ServiceJson;
 import dev.rumor.client.security.Rights;
@@ -249,8 +249,8 @@ class EntryFuzzTest {
         assertThat(ConsumerEntry.decode(entry.encode())).contains(entry);
         entry.topics().matches("cache.web");
         assertThat(entry.lifespan().awaited()).isNotEmpty();
-        List<ConsumerStatus> listed =
-                List.of(RESULTS.status(entry.toStatus("b", "shop").build()));
+        List<ConsumerStatus> listed = List.of(
+                Wrapping.wrap(ConsumerStatus.class, entry.toStatus("b", "shop").build()));
         assertThat(ConsumerMessages.fromProtobuf(ConsumerMapper.statusesToProtobuf(listed)))
                 .isEqualTo(listed);
         ConsumerJson.consumers(listed);

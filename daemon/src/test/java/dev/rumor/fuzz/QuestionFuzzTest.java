@@ -15,6 +15,7 @@ import dev.rumor.client.JobStatus;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.DoctorJson;
 import dev.rumor.client.json.UsageJson;
@@ -298,8 +299,8 @@ class QuestionFuzzTest {
                         var job = JobsReply.Job.newBuilder()
                                 .setState(each.state())
                                 .setDescription(each.description());
-                        each.installed().map(RESULTS::message).ifPresent(job::setInstalled);
-                        return RESULTS.job(job.build());
+                        each.installed().map(Wrapping::message).ifPresent(job::setInstalled);
+                        return Wrapping.wrap(JobStatus.class, job.build());
                     })
                     .toList();
             assertThat(JobMapper.toProtobuf(all).getJobsCount()).isEqualTo(answers.size());

@@ -36,26 +36,6 @@ public interface Results {
         }
     }
 
-    ConsumerResult result(HandlingReply.Result message);
-
-    ConsumerStatus status(ConsumersReply.Status message);
-
-    ConsumerStatus.LastFailure failure(ConsumersReply.LastFailure message);
-
-    JobStatus job(JobsReply.Job message);
-
-    JobStatus.Change change(JobsReply.Change message);
-
-    HandlingReply.Result message(ConsumerResult result);
-
-    ConsumersReply.Status message(ConsumerStatus status);
-
-    ConsumersReply.LastFailure message(ConsumerStatus.LastFailure failure);
-
-    JobsReply.Job message(JobStatus job);
-
-    JobsReply.Change message(JobStatus.Change change);
-
     Handling handling(RecordId id, List<ConsumerResult> consumers);
 
     Acknowledgement acknowledgement(RecordId first, int count, boolean reached, Optional<Receipts> receipts);
@@ -69,30 +49,36 @@ public interface Results {
     ReadEvent.Gap gap(RecordRange records, String cursor, String originKey);
 
     default ConsumerResult result(String host, String name, ConsumerResult.State state, String description) {
-        return result(HandlingReply.Result.newBuilder()
-                .setHost(host)
-                .setName(name)
-                .setState(state.label())
-                .setDescription(description)
-                .build());
+        return Wrapping.wrap(
+                ConsumerResult.class,
+                HandlingReply.Result.newBuilder()
+                        .setHost(host)
+                        .setName(name)
+                        .setState(state.label())
+                        .setDescription(description)
+                        .build());
     }
 
     default ConsumerStatus.LastFailure failure(RecordId id, String reason, Instant time) {
-        return failure(ConsumersReply.LastFailure.newBuilder()
-                .setOrigin(id.origin())
-                .setNumber(id.number())
-                .setReason(reason)
-                .setTimeMs(time.toEpochMilli())
-                .build());
+        return Wrapping.wrap(
+                ConsumerStatus.LastFailure.class,
+                ConsumersReply.LastFailure.newBuilder()
+                        .setOrigin(id.origin())
+                        .setNumber(id.number())
+                        .setReason(reason)
+                        .setTimeMs(time.toEpochMilli())
+                        .build());
     }
 
     default JobStatus.Change change(RecordId id, Instant time, String message, boolean isStaged) {
-        return change(JobsReply.Change.newBuilder()
-                .setOrigin(id.origin())
-                .setNumber(id.number())
-                .setTimeMs(time.toEpochMilli())
-                .setMessage(message)
-                .setStaged(isStaged)
-                .build());
+        return Wrapping.wrap(
+                JobStatus.Change.class,
+                JobsReply.Change.newBuilder()
+                        .setOrigin(id.origin())
+                        .setNumber(id.number())
+                        .setTimeMs(time.toEpochMilli())
+                        .setMessage(message)
+                        .setStaged(isStaged)
+                        .build());
     }
 }

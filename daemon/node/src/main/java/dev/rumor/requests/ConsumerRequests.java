@@ -27,6 +27,7 @@ import dev.rumor.client.JobStatus;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.SentRecord;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.host.ApiMapper;
@@ -354,7 +355,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         // entry.
         ConsumersReply.Status.Builder status = listed.entry().toStatus(listed.host(), listed.name());
         listed.state()
-                .map(RESULTS::message)
+                .map(Wrapping::message)
                 .ifPresentOrElse(
                         own -> status.mergeFrom(own.toBuilder()
                                 .clearHost()
@@ -366,7 +367,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
                                 .build()),
                         () -> status.setState(ConsumerStatus.State.UNKNOWN.label())
                                 .setDescription(listed.silence()));
-        return RESULTS.status(status.build());
+        return Wrapping.wrap(ConsumerStatus.class, status.build());
     }
 
     private boolean maySee(ConsumerEntry entry) {

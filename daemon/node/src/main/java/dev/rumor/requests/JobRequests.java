@@ -1,7 +1,5 @@
 package dev.rumor.requests;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.Jobs;
 import dev.rumor.api.NamedWatch;
@@ -18,6 +16,7 @@ import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.jobs.JobsFeature;
@@ -99,8 +98,8 @@ record JobRequests(ClientSession session) implements Jobs {
                 .setDirectory(hasDetails ? job.entry().directory() : "")
                 .setState(state.state())
                 .setDescription(hasDetails ? state.description() : state.state());
-        state.installed().filter(_ -> hasDetails).map(RESULTS::message).ifPresent(status::setInstalled);
-        return RESULTS.job(status.build());
+        state.installed().filter(_ -> hasDetails).map(Wrapping::message).ifPresent(status::setInstalled);
+        return Wrapping.wrap(JobStatus.class, status.build());
     }
 
     private boolean maySee(JobEntry job) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.host.FailedWaits.Kind;
 import dev.rumor.proto.client.v2.HandlingReply;
 import java.util.List;
@@ -66,9 +67,11 @@ class FailedWaitsTest {
     @Test
     void aWaitThatTheStopOfTheDaemonEndsIsNoFailure() {
         begin("ci", "web/a")
-                .accept(List.of(RESULTS.result(
+                .accept(List.of(Wrapping.wrap(
+                        ConsumerResult.class,
                         HandlingReply.Result.newBuilder().setCutShort(true).build())));
-        waits.consumersAnswered(List.of(RESULTS.result(
+        waits.consumersAnswered(List.of(Wrapping.wrap(
+                ConsumerResult.class,
                 HandlingReply.Result.newBuilder().setCutShort(true).build())));
         assertThat(countLater()).isZero();
         assertThat(waits.count(Kind.CONSUMERS)).isZero();

@@ -27,7 +27,7 @@ import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutReport.HostState;
 import dev.rumor.client.RolloutReport.State;
 import dev.rumor.client.Wait;
-import dev.rumor.client.shared.RolloutResults;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.node.AssembledNode;
 import dev.rumor.node.ListenerSubscription;
@@ -337,7 +337,7 @@ class RolloutClusterTest {
 
     /// All texts of the message that a client gets.
     private static String sent(RolloutReport report) {
-        return RolloutResults.message(report).toByteString().toStringUtf8();
+        return Wrapping.message(report).toByteString().toStringUtf8();
     }
 
     private static void assertHidesQuote(String id, String summary) {

@@ -1,9 +1,8 @@
 package dev.rumor.broadcasts.consumers;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.query.Question;
@@ -182,8 +181,9 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         return consumer.origins()
                 .flatMap(each -> OriginTrust.of(context.node().view()).warning(each).stream())
                 .findFirst()
-                .map(warning -> RESULTS.status(
-                        RESULTS.message(status).toBuilder().setWarning(warning).build()))
+                .map(warning -> Wrapping.wrap(
+                        ConsumerStatus.class,
+                        Wrapping.message(status).toBuilder().setWarning(warning).build()))
                 .orElse(status);
     }
 

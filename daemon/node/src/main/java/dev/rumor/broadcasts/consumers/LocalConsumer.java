@@ -13,6 +13,7 @@ import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.ApiMapper;
@@ -554,8 +555,8 @@ final class LocalConsumer implements ConsumerFeed.Listener {
                 .setState(state.label())
                 .setDescription(description)
                 .setLag(lag());
-        lastFailure.map(RESULTS::message).ifPresent(status::setLastFailure);
-        return RESULTS.status(status.build());
+        lastFailure.map(Wrapping::message).ifPresent(status::setLastFailure);
+        return Wrapping.wrap(ConsumerStatus.class, status.build());
     }
 
     private String since(long millis) {

@@ -1,11 +1,10 @@
 package dev.rumor.broadcasts.consumers;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.wire.entries.ConsumerEntry;
@@ -182,9 +181,9 @@ final class NamedConsumer {
         all.stream()
                 .flatMap(each -> each.lastFailure().stream())
                 .max(Comparator.comparing(ConsumerStatus.LastFailure::time))
-                .map(RESULTS::message)
+                .map(Wrapping::message)
                 .ifPresent(status::setLastFailure);
-        return RESULTS.status(status.build());
+        return Wrapping.wrap(ConsumerStatus.class, status.build());
     }
 
     /// The worst result of the processes that the record concerns.

@@ -4,7 +4,7 @@ import dev.rumor.api.Rollouts;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.shared.RolloutResults;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.DeploySpec;
@@ -52,7 +52,7 @@ final class RolloutOperations {
             request -> has(request, RolloutVerb.DEPLOY) || has(request, RolloutVerb.DRY_RUN),
             RolloutOperations::decode,
             RolloutOperations::deploy,
-            (reply, _, result) -> reply.setRollout(RolloutResults.message(result)),
+            (reply, _, result) -> reply.setRollout(Wrapping.message(result)),
             RolloutOperations::addLimits);
 
     static final ClientOperation<RolloutCall, RolloutReport> CONTROL = new ClientOperation<>(

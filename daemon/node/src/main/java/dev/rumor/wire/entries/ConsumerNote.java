@@ -1,8 +1,7 @@
 package dev.rumor.wire.entries;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.entries.v1.NotesFile;
 import java.io.IOException;
 import java.util.List;
@@ -34,7 +33,7 @@ public record ConsumerNote(
                     .setClient(each.client)
                     .setFailures(each.failures)
                     .addAllForgotten(each.forgotten);
-            each.lastFailure.map(RESULTS::message).ifPresent(note::setLastFailure);
+            each.lastFailure.map(Wrapping::message).ifPresent(note::setLastFailure);
         }
         return ChecksumFrame.wrap(file.build());
     }
@@ -46,7 +45,9 @@ public record ConsumerNote(
                         each.getName(),
                         each.getClient(),
                         each.getFailures(),
-                        each.hasLastFailure() ? Optional.of(RESULTS.failure(each.getLastFailure())) : Optional.empty(),
+                        each.hasLastFailure()
+                                ? Optional.of(Wrapping.wrap(ConsumerStatus.LastFailure.class, each.getLastFailure()))
+                                : Optional.empty(),
                         List.copyOf(each.getForgottenList())))
                 .toList();
     }

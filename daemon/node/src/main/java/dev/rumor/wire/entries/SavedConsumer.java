@@ -1,10 +1,9 @@
 package dev.rumor.wire.entries;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.entries.v1.ConsumerFile;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.frame.MalformedException;
@@ -49,7 +48,7 @@ public record SavedConsumer(
                         .setState(each.state().label())
                         .setReason(each.reason()));
         attempts.forEach(each -> file.addAttempts(each.toProtobuf()));
-        lastFailure.map(RESULTS::message).ifPresent(file::setLastFailure);
+        lastFailure.map(Wrapping::message).ifPresent(file::setLastFailure);
         return ChecksumFrame.wrap(file.build());
     }
 
@@ -71,7 +70,9 @@ public record SavedConsumer(
                     ConsumerOptions.checkName(file.getName()),
                     ConsumerEntry.of(file.getEntry()),
                     progress(file),
-                    file.hasLastFailure() ? Optional.of(RESULTS.failure(file.getLastFailure())) : Optional.empty(),
+                    file.hasLastFailure()
+                            ? Optional.of(Wrapping.wrap(ConsumerStatus.LastFailure.class, file.getLastFailure()))
+                            : Optional.empty(),
                     file.getStoppedMs(),
                     file.getIgnoresBeforeMs(),
                     SavedProcess.of(file.getProcess()),

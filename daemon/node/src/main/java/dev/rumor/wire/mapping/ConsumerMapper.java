@@ -1,7 +1,5 @@
 package dev.rumor.wire.mapping;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.Attempt;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerMessages;
@@ -12,6 +10,7 @@ import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptReply;
 import dev.rumor.proto.client.v2.AttemptRequest;
@@ -88,13 +87,13 @@ public final class ConsumerMapper {
 
     public static HandlingReply resultsToProtobuf(List<ConsumerResult> results) {
         return HandlingReply.newBuilder()
-                .addAllResults(results.stream().map(RESULTS::message).toList())
+                .addAllResults(results.stream().map(Wrapping::message).toList())
                 .build();
     }
 
     public static ConsumersReply statusesToProtobuf(List<ConsumerStatus> consumers) {
         return ConsumersReply.newBuilder()
-                .addAllConsumers(consumers.stream().map(RESULTS::message).toList())
+                .addAllConsumers(consumers.stream().map(Wrapping::message).toList())
                 .build();
     }
 }

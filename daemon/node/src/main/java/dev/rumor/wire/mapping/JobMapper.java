@@ -1,13 +1,12 @@
 package dev.rumor.wire.mapping;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.Pacing;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RestartRequest;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.client.v2.RestartReply;
 import dev.rumor.proto.client.v2.RetainJobsRequest;
@@ -116,7 +115,7 @@ public final class JobMapper {
 
     public static JobsReply toProtobuf(List<JobStatus> jobs) {
         return JobsReply.newBuilder()
-                .addAllJobs(jobs.stream().map(RESULTS::message).toList())
+                .addAllJobs(jobs.stream().map(Wrapping::message).toList())
                 .build();
     }
 }

@@ -1,8 +1,7 @@
 package dev.rumor.wire.mapping;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ConsumersReply;
@@ -86,7 +85,9 @@ public final class Release07Forms {
 
     /// For the answer to a member at the cluster version 0.7.
     public static ConsumerStatus forMember(ConsumerStatus status) {
-        return RESULTS.status(appendWarning(RESULTS.message(status).toBuilder()).build());
+        return Wrapping.wrap(
+                ConsumerStatus.class,
+                appendWarning(Wrapping.message(status).toBuilder()).build());
     }
 
     /// For the answer of a member at the cluster version 0.7.
@@ -94,9 +95,11 @@ public final class Release07Forms {
         String[] parts = status.description().split(WARNING, 2);
         return parts.length == 1 || status.warning().isPresent()
                 ? status
-                : RESULTS.status(RESULTS.message(status).toBuilder()
-                        .setDescription(parts[0])
-                        .setWarning(parts[1])
-                        .build());
+                : Wrapping.wrap(
+                        ConsumerStatus.class,
+                        Wrapping.message(status).toBuilder()
+                                .setDescription(parts[0])
+                                .setWarning(parts[1])
+                                .build());
     }
 }

@@ -1,10 +1,9 @@
 package dev.rumor.wire.questions;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.peer.v2.JobsQuery;
 import dev.rumor.protocol.log.Origin;
@@ -111,7 +110,7 @@ public final class JobCodec {
             JobsReply.Job.Builder job =
                     reply.addJobsBuilder().setId(id).setState(each.state()).setDescription(each.description());
             job.setFurtherProcesses(each.processes() - 1);
-            each.installed().map(RESULTS::message).ifPresent(job::setInstalled);
+            each.installed().map(Wrapping::message).ifPresent(job::setInstalled);
         });
         return reply;
     }

@@ -3,8 +3,8 @@ package dev.rumor.wire.rollouts;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.Rights;
-import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.RolloutInfo;
 import dev.rumor.proto.client.v2.RolloutSpec;
@@ -60,7 +60,7 @@ public record RolloutEncoder(RolloutProgress rollout, List<KeyEntry> shown, Righ
         steps.forEach(step -> action(step).ifPresent(info::addActions));
         addCoverage(info);
         addOutlook(info);
-        return RolloutResults.report(info.build());
+        return Wrapping.wrap(RolloutReport.class, info.build());
     }
 
     private int hiddenKeys() {

@@ -7,7 +7,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
-import dev.rumor.client.shared.RolloutResults;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.wire.Labels;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.DeploySpec;
@@ -83,13 +83,13 @@ public final class RolloutMapper {
                 .setUnchanged(unchanged)
                 .setDryRun(isDryRun)
                 .addAllWarnings(warnings);
-        rollout.map(RolloutResults::message).ifPresent(reply::setStatus);
+        rollout.map(Wrapping::message).ifPresent(reply::setStatus);
         previous.forEach(value -> reply.addPrevious(ProtobufMapper.toProtobuf(value)));
-        return RolloutResults.result(reply.build());
+        return Wrapping.wrap(DeployResult.class, reply.build());
     }
 
     public static RolloutInfo toProtobuf(RolloutReport report, boolean hasChanges) {
-        RolloutInfo.Builder info = RolloutResults.message(report).toBuilder();
+        RolloutInfo.Builder info = Wrapping.message(report).toBuilder();
         if (!hasChanges) {
             info.getPlanBuilder().clearChanges();
         }

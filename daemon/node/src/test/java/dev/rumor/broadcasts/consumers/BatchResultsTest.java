@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.HandlingReply;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +15,14 @@ import org.junit.jupiter.api.Test;
 class BatchResultsTest {
 
     private static ConsumerResult handled(String host, int processes) {
-        return RESULTS.result(HandlingReply.Result.newBuilder()
-                .setHost(host)
-                .setName("purge")
-                .setState("handled")
-                .setFurtherProcesses(processes - 1)
-                .build());
+        return Wrapping.wrap(
+                ConsumerResult.class,
+                HandlingReply.Result.newBuilder()
+                        .setHost(host)
+                        .setName("purge")
+                        .setState("handled")
+                        .setFurtherProcesses(processes - 1)
+                        .build());
     }
 
     @Test

@@ -19,6 +19,7 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientSide;
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
@@ -26,6 +27,7 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
+import dev.rumor.client.JobStatus;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
@@ -52,7 +54,7 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
-import dev.rumor.client.shared.RolloutResults;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -127,11 +129,11 @@ class ReplyTest {
                         15,
                         RolloutOperations.CONTROL,
                         STATUS,
-                        RolloutResults.report(rollout().build())),
+                        Wrapping.wrap(RolloutReport.class, rollout().build())),
                 result(
                         16,
                         RolloutOperations.LIST,
-                        List.of(RolloutResults.report(rollout().build()))),
+                        List.of(Wrapping.wrap(RolloutReport.class, rollout().build()))),
                 new Reply.Value(10, Optional.of(value)),
                 new Reply.History(11, List.of(value, deleted)),
                 result(40, KeyOperations.HISTORY, historyPage(value)),
@@ -175,24 +177,28 @@ class ReplyTest {
     private static Stream<Reply> repliesAboutConsumers() {
         Handling handling = RESULTS.handling(
                 ID,
-                List.of(RESULTS.result(HandlingReply.Result.newBuilder()
+                List.of(Wrapping.wrap(
+                        ConsumerResult.class,
+                        HandlingReply.Result.newBuilder()
+                                .setHost("db")
+                                .setName("purge")
+                                .setState("handled")
+                                .setDescription("handled")
+                                .setReply("ok")
+                                .build())));
+        ConsumerStatus status = Wrapping.wrap(
+                ConsumerStatus.class,
+                ConsumersReply.Status.newBuilder()
                         .setHost("db")
                         .setName("purge")
-                        .setState("handled")
-                        .setDescription("handled")
-                        .setReply("ok")
-                        .build())));
-        ConsumerStatus status = RESULTS.status(ConsumersReply.Status.newBuilder()
-                .setHost("db")
-                .setName("purge")
-                .setClient("web")
-                .addTopics("cache.*")
-                .setState("failing")
-                .setDescription("failing: exit code 1")
-                .setLag(3)
-                .setLastFailure(RESULTS.message(RESULTS.failure(ID, "exit code 1", TIME)))
-                .setExpiryMs(3_600_000)
-                .build());
+                        .setClient("web")
+                        .addTopics("cache.*")
+                        .setState("failing")
+                        .setDescription("failing: exit code 1")
+                        .setLag(3)
+                        .setLastFailure(Wrapping.message(RESULTS.failure(ID, "exit code 1", TIME)))
+                        .setExpiryMs(3_600_000)
+                        .build());
         return Stream.of(
                 new Reply.Handled(100, handling),
                 result(101, ConsumerOperations.ACKNOWLEDGE, true),
@@ -202,14 +208,16 @@ class ReplyTest {
                 result(
                         105,
                         JobOperations.LIST,
-                        List.of(RESULTS.job(JobsReply.Job.newBuilder()
-                                .setHost("db")
-                                .setName("nginx")
-                                .setDirectory("/etc/nginx")
-                                .setState("running")
-                                .setDescription("running")
-                                .setInstalled(RESULTS.message(RESULTS.change(ID, TIME, "4f2a9c1", true)))
-                                .build()))),
+                        List.of(Wrapping.wrap(
+                                JobStatus.class,
+                                JobsReply.Job.newBuilder()
+                                        .setHost("db")
+                                        .setName("nginx")
+                                        .setDirectory("/etc/nginx")
+                                        .setState("running")
+                                        .setDescription("running")
+                                        .setInstalled(Wrapping.message(RESULTS.change(ID, TIME, "4f2a9c1", true)))
+                                        .build()))),
                 result(106, JobOperations.AWAIT, handling.consumers()),
                 result(107, JobOperations.RETAIN, true),
                 result(108, JobOperations.RESTART, new RestartRequest.Reply(false, true, "draining")),
@@ -260,7 +268,7 @@ class ReplyTest {
                 .setAllowUntested(true)
                 .setDeadlineMs(TIME.toEpochMilli())
                 .addApproveAfter(1);
-        return RolloutResults.report(info.build());
+        return Wrapping.wrap(RolloutReport.class, info.build());
     }
 
     private static KeyUsage usage() {
@@ -283,7 +291,8 @@ class ReplyTest {
         RolloutReport report = report(Duration.ofSeconds(9));
         ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, report));
 
-        assertThat(RolloutResults.report(reply.getRollout().getStatus())).isEqualTo(report);
+        assertThat(Wrapping.wrap(RolloutReport.class, reply.getRollout().getStatus()))
+                .isEqualTo(report);
         assertThat(ClientSide.decode(
                         encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
                 .isEqualTo(usage().hosts());
@@ -296,7 +305,8 @@ class ReplyTest {
         assertThat(report(Duration.ZERO).hasChangedSince(report(Duration.ofSeconds(9))))
                 .isFalse();
         assertThat(report(Duration.ZERO)
-                        .hasChangedSince(RolloutResults.report(rollout().build())))
+                        .hasChangedSince(
+                                Wrapping.wrap(RolloutReport.class, rollout().build())))
                 .isTrue();
     }
 

@@ -1,9 +1,9 @@
 package dev.rumor.wire.mapping;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.client.v2.HandlingReply;
@@ -73,7 +73,7 @@ class Release07FormsTest {
 
     @Test
     void aWarningSurvivesTheWayBetweenMembers() {
-        ConsumerStatus status = RESULTS.status(WARNED);
+        ConsumerStatus status = Wrapping.wrap(ConsumerStatus.class, WARNED);
         ConsumerStatus sent = Release07Forms.forMember(status);
 
         assertThat(sent.description()).isEqualTo("running; warning: a name protects little");

@@ -4,9 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.shared.RolloutResults;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
@@ -95,7 +96,7 @@ class RolloutFollowerTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         RolloutPrinter printer =
                 new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false, HiddenValues.NONE);
-        printer.show(RolloutResults.report(report("running", HOUR)));
+        printer.show(Wrapping.wrap(RolloutReport.class, report("running", HOUR)));
         out.reset();
 
         for (int seconds = 60; seconds > 0; seconds--) {

@@ -4,9 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.shared.RolloutResults;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -46,7 +47,7 @@ class RolloutPrinterTest {
                 new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false, HiddenValues.NONE);
 
         for (int count = 0; count <= 1000; count += 20) {
-            progress.show(RolloutResults.report(status("running", count, state)));
+            progress.show(Wrapping.wrap(RolloutReport.class, status("running", count, state)));
         }
 
         assertThat(out.toString(UTF_8)).contains("n9 and 990 more").doesNotContain("\033");
@@ -64,7 +65,7 @@ class RolloutPrinterTest {
                 .setHasStoppedJob(hasStoppedJob)
                 .setReason("one of its jobs has stopped");
 
-        assertThat(RolloutText.unawaitedHosts(RolloutResults.report(info.build())))
+        assertThat(RolloutText.unawaitedHosts(Wrapping.wrap(RolloutReport.class, info.build())))
                 .containsExactly("not awaited (" + text + "): n1");
     }
 

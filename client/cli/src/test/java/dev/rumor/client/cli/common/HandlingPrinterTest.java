@@ -1,9 +1,10 @@
 package dev.rumor.client.cli.common;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.HandlingReply;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -15,13 +16,15 @@ class HandlingPrinterTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Output out = new Output(bytes);
         HandlingPrinter.print(
-                List.of(RESULTS.result(HandlingReply.Result.newBuilder()
-                        .setHost("n1")
-                        .setName("purge")
-                        .setState("handled")
-                        .setEnded(hasEnded)
-                        .setFurtherProcesses(furtherProcesses)
-                        .build())),
+                List.of(Wrapping.wrap(
+                        ConsumerResult.class,
+                        HandlingReply.Result.newBuilder()
+                                .setHost("n1")
+                                .setName("purge")
+                                .setState("handled")
+                                .setEnded(hasEnded)
+                                .setFurtherProcesses(furtherProcesses)
+                                .build())),
                 out);
         out.flush();
         return bytes.toString(UTF_8);

@@ -1,0 +1,43 @@
+package dev.rumor.client.internal;
+
+import com.google.protobuf.Message;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts between a [WrappedResult] and its message, for the modules that cannot call its constructor.
+@NullMarked
+public final class Wrapping {
+
+    private static final ClassValue<Constructor<?>> CONSTRUCTORS = new ClassValue<>() {
+        @Override
+        protected Constructor<?> computeValue(Class<?> type) {
+            Constructor<?> only = type.getDeclaredConstructors()[0];
+            only.setAccessible(true);
+            return only;
+        }
+    };
+
+    private Wrapping() {}
+
+    /// @param type has one constructor, which takes the message
+    /// @throws IllegalArgumentException if the result refuses the message
+    public static <M extends Message, R extends WrappedResult<M>> R wrap(Class<R> type, M message) {
+        try {
+            return type.cast(CONSTRUCTORS.get(type).newInstance(message));
+        } catch (ReflectiveOperationException e) {
+            throw e instanceof InvocationTargetException && e.getCause() instanceof RuntimeException refusal
+                    ? refusal
+                    : new IllegalStateException("cannot create a " + type.getSimpleName(), e);
+        }
+    }
+
+    public static <M extends Message> M message(WrappedResult<M> result) {
+        return result.message;
+    }
+
+    public static <M extends Message> List<M> messages(List<? extends WrappedResult<M>> results) {
+        return results.stream().map(result -> result.message).toList();
+    }
+}
