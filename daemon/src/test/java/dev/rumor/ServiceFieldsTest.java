@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.CatalogBatch;
@@ -180,7 +181,7 @@ class ServiceFieldsTest {
     }
 
     private static CheckState state(CheckDefinition check) {
-        return new CheckState(
+        return RESULTS.check(
                 check.id(),
                 check.name(),
                 check.kind().label(),
@@ -192,7 +193,7 @@ class ServiceFieldsTest {
 
     private static ServiceInstance listed(ServiceDefinition service) {
         List<CheckState> checks = List.of(state(HTTP));
-        CatalogMember member = new CatalogMember(
+        CatalogMember member = RESULTS.catalogMember(
                 "n1",
                 "n1~000001",
                 "192.0.2.4",
@@ -202,6 +203,6 @@ class ServiceFieldsTest {
                 true,
                 checks,
                 Instant.ofEpochMilli(1));
-        return new ServiceInstance(member, service, checks, CheckStatus.WARNING, Instant.ofEpochMilli(2));
+        return RESULTS.instance(member, service, checks, CheckStatus.WARNING, Instant.ofEpochMilli(2));
     }
 }

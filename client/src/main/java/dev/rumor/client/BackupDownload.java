@@ -1,7 +1,6 @@
 package dev.rumor.client;
 
 import dev.rumor.client.wire.Sha256;
-import dev.rumor.proto.client.v2.BackupEnd;
 import dev.rumor.proto.client.v2.BackupReply;
 import dev.rumor.proto.client.v2.BackupRequest;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -9,10 +8,7 @@ import dev.rumor.proto.client.v2.ClientRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -32,23 +28,11 @@ record BackupDownload(Connection connection) {
             file.write(data);
             progress.accept(part.getItems(), data.length);
         } while (!part.hasEnd());
-        BackupSummary summary = fromProtobuf(part.getEnd());
+        BackupSummary summary = new BackupSummary(part.getEnd());
         if (!HexFormat.of().formatHex(received.digest()).equals(summary.sha256())) {
             throw RumorException.failed(
                     "the backup was damaged on its way from " + connection.address() + ": checksum mismatch");
         }
         return summary;
-    }
-
-    private static BackupSummary fromProtobuf(BackupEnd end) {
-        return new BackupSummary(
-                end.getNode(),
-                Instant.ofEpochMilli(end.getTimeMs()),
-                end.getKeys(),
-                end.getHistoryEntries(),
-                end.getRollouts(),
-                end.getSize(),
-                end.getSha256(),
-                end.hasOutOfContactMs() ? Optional.of(Duration.ofMillis(end.getOutOfContactMs())) : Optional.empty());
     }
 }

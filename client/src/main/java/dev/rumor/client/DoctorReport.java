@@ -1,25 +1,38 @@
 package dev.rumor.client;
 
 import dev.rumor.client.Finding.Severity;
+import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.proto.client.v2.DoctorReply;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// The result of [RumorClient#doctor].
-///
-/// @param findings the most severe ones first; empty if the cluster is well
-/// @param members the number of members that the node knows
-/// @param answered the number of members that have answered, including the node
 @NullMarked
-public record DoctorReport(List<Finding> findings, int members, int answered) {
+public final class DoctorReport extends WrappedResult<DoctorReply> {
 
-    public DoctorReport {
-        findings = List.copyOf(findings);
+    DoctorReport(DoctorReply message) {
+        super(message);
+    }
+
+    /// The most severe ones first; empty if the cluster is well.
+    public List<Finding> findings() {
+        return message.getFindingsList().stream().map(Finding::new).toList();
+    }
+
+    /// The number of members that the node knows.
+    public int members() {
+        return message.getMembers();
+    }
+
+    /// The number of members that have answered, including the node.
+    public int answered() {
+        return message.getAnswered();
     }
 
     /// The highest severity of the findings.
     public Severity status() {
-        return findings.stream()
+        return findings().stream()
                 .map(Finding::severity)
                 .max(Comparator.naturalOrder())
                 .orElse(Severity.OK);

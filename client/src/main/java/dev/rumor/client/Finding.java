@@ -1,17 +1,15 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.client.wire.Labels;
+import dev.rumor.proto.client.v2.DoctorReply;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// One problem of a cluster, see [RumorClient#doctor].
-///
-/// @param kind one of [#KINDS], or a kind of a later release
-/// @param member the name of the member that needs attention
-/// @param message the problem, for people
-/// @param remedy the solution, for people
 @NullMarked
-public record Finding(Severity severity, String kind, String member, String message, String remedy) {
+public final class Finding extends WrappedResult<DoctorReply.Finding> {
 
     public static final List<String> KINDS = List.of(
             "absent",
@@ -32,6 +30,34 @@ public record Finding(Severity severity, String kind, String member, String mess
             "access",
             "consumer",
             "unknown");
+
+    Finding(DoctorReply.Finding message) {
+        super(message);
+    }
+
+    public Severity severity() {
+        return Labels.parse(message.getSeverity(), Severity.UNKNOWN);
+    }
+
+    /// One of [#KINDS], or a kind of a later release.
+    public String kind() {
+        return message.getKind();
+    }
+
+    /// The name of the member that needs attention.
+    public String member() {
+        return message.getMember();
+    }
+
+    /// The problem, for people.
+    public String message() {
+        return message.getMessage();
+    }
+
+    /// The solution, for people.
+    public String remedy() {
+        return message.getRemedy();
+    }
 
     /// In ascending order. An unknown state can hide a critical one, so it ranks above a warning.
     public enum Severity {

@@ -1,48 +1,105 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.proto.client.v2.HealthReport;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// How far clients can rely on the keys of a node.
-///
-/// @param synchronised whether the node has ever had the keys of its cluster
-/// @param outOfContact for how long no member is connected; empty if one is, or if the node is a cluster of its own
-/// @param clockOffsets how far the clock of each connected member is ahead of the clock of this node, by name
-/// @param absentFor for how long this node has known that a member is absent, by name
 @NullMarked
-public record Health(
-        boolean synchronised,
-        Optional<Duration> outOfContact,
-        Map<String, Duration> clockOffsets,
-        Map<String, Duration> absentFor,
-        Keys keys) {
+public final class Health extends WrappedResult<HealthReport> {
+
+    Health(HealthReport message) {
+        super(message);
+    }
+
+    /// Whether the node has ever had the keys of its cluster.
+    public boolean synchronised() {
+        return message.getSynchronised();
+    }
+
+    /// For how long no member is connected; empty if one is, or if the node is a cluster of its own.
+    public Optional<Duration> outOfContact() {
+        return message.hasOutOfContactMs()
+                ? Optional.of(Duration.ofMillis(message.getOutOfContactMs()))
+                : Optional.empty();
+    }
+
+    /// How far the clock of each connected member is ahead of the clock of this node, by name.
+    public Map<String, Duration> clockOffsets() {
+        return durations(message.getClockOffsetsMsMap());
+    }
+
+    /// For how long this node has known that a member is absent, by name.
+    public Map<String, Duration> absentFor() {
+        return durations(message.getAbsentForMsMap());
+    }
+
+    public Keys keys() {
+        return new Keys(message.getKeys());
+    }
 
     /// Whether at least half of the members are absent, see [ServiceInstance#isPresumedHealthy].
     ///
     /// @param members see [Status#members]
     public boolean isIsolated(int members) {
-        return !absentFor.isEmpty() && 2 * absentFor.size() >= members;
+        return !absentFor().isEmpty() && 2 * absentFor().size() >= members;
     }
 
     /// The keys of the node, and their limits.
-    ///
-    /// @param count the number of keys, without deleted ones
-    /// @param maxCount the setting `--max-keys`
-    /// @param bytes the size of all keys and values, including deleted keys that the node still remembers
-    /// @param maxBytes the setting `--max-keys-bytes`
-    /// @param memory the heap that the keys occupy. Large values occupy more than their size
-    /// @param capacity the node refuses writes that raise `memory` above this value
-    /// @param limitedBy the member that has this capacity; can be the node itself
-    /// @param problem empty unless the node cannot hold the keys of its cluster; then a sentence with the solution
-    public record Keys(
-            long count,
-            long maxCount,
-            long bytes,
-            long maxBytes,
-            long memory,
-            long capacity,
-            String limitedBy,
-            String problem) {}
+    public static final class Keys extends WrappedResult<dev.rumor.proto.client.v2.KeyUsage> {
+
+        Keys(dev.rumor.proto.client.v2.KeyUsage message) {
+            super(message);
+        }
+
+        /// The number of keys, without deleted ones.
+        public long count() {
+            return message.getCount();
+        }
+
+        /// The setting `--max-keys`.
+        public long maxCount() {
+            return message.getMaxCount();
+        }
+
+        /// The size of all keys and values, including deleted keys that the node still remembers.
+        public long bytes() {
+            return message.getBytes();
+        }
+
+        /// The setting `--max-keys-bytes`.
+        public long maxBytes() {
+            return message.getMaxBytes();
+        }
+
+        /// The heap that the keys occupy. Large values occupy more than their size.
+        public long memory() {
+            return message.getMemory();
+        }
+
+        /// The node refuses writes that raise `memory` above this value.
+        public long capacity() {
+            return message.getCapacity();
+        }
+
+        /// The member that has this capacity; can be the node itself.
+        public String limitedBy() {
+            return message.getLimitedBy();
+        }
+
+        /// Empty unless the node cannot hold the keys of its cluster; then a sentence with the solution.
+        public String problem() {
+            return message.getProblem();
+        }
+    }
+
+    private static Map<String, Duration> durations(Map<String, Long> millis) {
+        Map<String, Duration> durations = new TreeMap<>();
+        millis.forEach((name, each) -> durations.put(name, Duration.ofMillis(each)));
+        return durations;
+    }
 }

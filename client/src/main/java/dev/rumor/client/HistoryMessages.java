@@ -4,11 +4,9 @@ import dev.rumor.proto.client.v2.HistoryReply;
 import dev.rumor.proto.client.v2.HistoryRequest;
 import dev.rumor.proto.client.v2.HistoryWrite;
 import dev.rumor.proto.client.v2.PurgeRequest;
-import dev.rumor.proto.client.v2.RevertProgressReply;
 import dev.rumor.proto.client.v2.RevertReply;
 import dev.rumor.proto.client.v2.RevertRequest;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -65,11 +63,13 @@ final class HistoryMessages {
     }
 
     static RevertReport fromProtobuf(RevertReply reply, Wait wait) {
-        List<RevertPlan.Step> steps = reply.getStepsList().stream()
-                .map(step -> new RevertPlan.Step(step.getKey(), id(step.getCurrent()), id(step.getRestored())))
-                .toList();
         return new RevertReport(
-                new RevertPlan(reply.getPlan(), steps, reply.getChanges(), reply.getDeletions(), reply.getRecords()),
+                new RevertPlan(reply.toBuilder()
+                        .clearWritten()
+                        .clearSkippedKeys()
+                        .clearSkippedCount()
+                        .clearSkippedUnnamed()
+                        .build()),
                 new RevertReport.Skipped(
                         reply.getSkippedKeysList(), reply.getSkippedCount(), reply.getSkippedUnnamed()),
                 reply.hasWritten()
@@ -77,18 +77,10 @@ final class HistoryMessages {
                         : Optional.empty());
     }
 
-    static RevertProgress fromProtobuf(RevertProgressReply reply) {
-        return new RevertProgress(reply.getWritten(), reply.getKeys(), reply.getValueBytes());
-    }
-
     static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {
         PurgeRequest.Builder request = PurgeRequest.newBuilder().setKey(key).setMessage(message);
         return wait.isLocal()
                 ? request
                 : request.setWait(RecordMessages.toProtobuf(wait).getWait());
-    }
-
-    private static Optional<RecordId> id(String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(RecordId.parse(text));
     }
 }

@@ -1,5 +1,8 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.client.wire.Labels;
+import dev.rumor.proto.client.v2.UsageReply;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -8,12 +11,30 @@ import org.jspecify.annotations.NullMarked;
 
 /// The clients that use a key or a prefix, on all members. Names of clients and texts of commands come from other
 /// programs, and can contain any character.
-///
-/// @param hosts all members, also those without clients, sorted by name
 @NullMarked
-public record KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
-    public KeyUsage {
-        hosts = List.copyOf(hosts);
+public final class KeyUsage extends ResultValue {
+
+    private final String key;
+    private final boolean isPrefix;
+    private final List<Host> hosts;
+
+    KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
+        this.key = key;
+        this.isPrefix = isPrefix;
+        this.hosts = List.copyOf(hosts);
+    }
+
+    public String key() {
+        return key;
+    }
+
+    public boolean isPrefix() {
+        return isPrefix;
+    }
+
+    /// All members, also those without clients, sorted by name.
+    public List<Host> hosts() {
+        return hosts;
     }
 
     /// Whether there can be no other clients than the listed ones.
@@ -21,11 +42,28 @@ public record KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
         return hosts.stream().allMatch(host -> host.state() == HostState.COMPLETE && !host.isTruncated());
     }
 
-    /// @param clients failed commands first, then the strongest kinds
-    /// @param isTruncated whether the member has more clients than fit into its answer
-    public record Host(String name, HostState state, List<Client> clients, boolean isTruncated) {
-        public Host {
-            clients = List.copyOf(clients);
+    public static final class Host extends WrappedResult<UsageReply.Host> {
+
+        Host(UsageReply.Host message) {
+            super(message);
+        }
+
+        public String name() {
+            return message.getName();
+        }
+
+        public HostState state() {
+            return Labels.parse(message.getState(), HostState.INCOMPLETE);
+        }
+
+        /// Failed commands first, then the strongest kinds.
+        public List<Client> clients() {
+            return message.getClientsList().stream().map(Client::new).toList();
+        }
+
+        /// Whether the member has more clients than fit into its answer.
+        public boolean isTruncated() {
+            return message.getTruncated();
         }
     }
 
@@ -53,21 +91,49 @@ public record KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
     }
 
     /// One use of a key or a prefix.
-    ///
-    /// @param name the name of the token or certificate, otherwise the name that the client states
-    /// @param key the key or prefix that the client reads, which can be wider than that of the question
-    /// @param write the id of the write that the client has received, for a prefix the newest one. Empty if there
-    ///     was no value, or if the member does not know it
-    /// @param command present for [Kind#COMMAND], and for an hour after a watcher has ended with a failure
-    public record Client(
-            String name,
-            String key,
-            boolean isPrefix,
-            Kind kind,
-            Instant lastRead,
-            String write,
-            Received received,
-            Optional<Command> command) {}
+    public static final class Client extends WrappedResult<UsageReply.Client> {
+
+        Client(UsageReply.Client message) {
+            super(message);
+        }
+
+        /// The name of the token or certificate, otherwise the name that the client states.
+        public String name() {
+            return message.getName();
+        }
+
+        /// The key or prefix that the client reads, which can be wider than that of the question.
+        public String key() {
+            return message.getKey();
+        }
+
+        public boolean isPrefix() {
+            return message.getPrefix();
+        }
+
+        public Kind kind() {
+            return Labels.parse(message.getKind(), Kind.READ);
+        }
+
+        public Instant lastRead() {
+            return Instant.ofEpochMilli(message.getLastReadMs());
+        }
+
+        /// The id of the write that the client has received, for a prefix the newest one. Empty if there was no value,
+        /// or if the member does not know it.
+        public String write() {
+            return message.getWrite();
+        }
+
+        public Received received() {
+            return Labels.parse(message.getReceived(), Received.UNKNOWN);
+        }
+
+        /// Present for [Kind#COMMAND], and for an hour after a watcher has ended with a failure.
+        public Optional<Command> command() {
+            return message.hasCommand() ? Optional.of(new Command(message.getCommand())) : Optional.empty();
+        }
+    }
 
     public enum Kind {
         /// A read within 30 days, or a watcher that has ended.
@@ -98,12 +164,36 @@ public record KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
     }
 
     /// The command of a watcher.
-    ///
-    /// @param reason why the command has failed. A failure with staged values stays here for an hour, also if the
-    ///     command has applied the stable values again
-    /// @param output the last lines of a failed command; empty if they are hidden
-    /// @param isOutputHidden whether there is output that the asking client may not see
-    public record Command(String program, CommandState state, String reason, String output, boolean isOutputHidden) {}
+    public static final class Command extends WrappedResult<UsageReply.Command> {
+
+        Command(UsageReply.Command message) {
+            super(message);
+        }
+
+        public String program() {
+            return message.getProgram();
+        }
+
+        public CommandState state() {
+            return Labels.parse(message.getState(), CommandState.PENDING);
+        }
+
+        /// Why the command has failed. A failure with staged values stays here for an hour, also if the command has
+        /// applied the stable values again.
+        public String reason() {
+            return message.getReason();
+        }
+
+        /// The last lines of a failed command; empty if they are hidden.
+        public String output() {
+            return message.getOutput();
+        }
+
+        /// Whether there is output that the asking client may not see.
+        public boolean isOutputHidden() {
+            return message.getOutputHidden();
+        }
+    }
 
     public enum CommandState {
         APPLIED,
@@ -117,5 +207,10 @@ public record KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
 
     private static String labelOf(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    List<Object> content() {
+        return List.of(key, isPrefix, hosts);
     }
 }

@@ -4,23 +4,70 @@ import dev.rumor.client.text.Utf8;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /// A value that was written to a key.
-///
-/// @param value null if the key was deleted; the array is not copied, so do not change it
-/// @param id identifies the write, see [KeyChange#ifMatch]
-/// @param time when the value was written, according to the clock of its origin
-/// @param expires when the value is deleted; empty if it does not expire
-/// @param whileUp whether the value is hidden while the node that wrote it is unreachable
-/// @param attributes the flags, and whether a rollout has staged the value
-public record KeyValue(
-        String key,
-        byte[] value,
-        RecordId id,
-        Instant time,
-        Optional<Instant> expires,
-        boolean whileUp,
-        KeyAttributes attributes) {
+@NullMarked
+public final class KeyValue {
+
+    private final String key;
+    private final byte[] value;
+    private final RecordId id;
+    private final Instant time;
+    private final Optional<Instant> expires;
+    private final boolean whileUp;
+    private final KeyAttributes attributes;
+
+    KeyValue(
+            String key,
+            byte[] value,
+            RecordId id,
+            Instant time,
+            Optional<Instant> expires,
+            boolean whileUp,
+            KeyAttributes attributes) {
+        this.key = key;
+        this.value = value;
+        this.id = id;
+        this.time = time;
+        this.expires = expires;
+        this.whileUp = whileUp;
+        this.attributes = attributes;
+    }
+
+    public String key() {
+        return key;
+    }
+
+    /// Null if the key was deleted; the array is not copied, so do not change it.
+    public byte[] value() {
+        return value;
+    }
+
+    /// Identifies the write, see [KeyChange#ifMatch].
+    public RecordId id() {
+        return id;
+    }
+
+    /// When the value was written, according to the clock of its origin.
+    public Instant time() {
+        return time;
+    }
+
+    /// When the value is deleted; empty if it does not expire.
+    public Optional<Instant> expires() {
+        return expires;
+    }
+
+    /// Whether the value is hidden while the node that wrote it is unreachable.
+    public boolean whileUp() {
+        return whileUp;
+    }
+
+    /// The flags, and whether a rollout has staged the value.
+    public KeyAttributes attributes() {
+        return attributes;
+    }
 
     public boolean isDeleted() {
         return value == null;

@@ -1,22 +1,49 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /// A member of the cluster, as seen by one node.
-///
-/// @param state `joining` (the member does not have all records yet) or `active`
-/// @param reachability `self`, `connected`, `indirect` (connected to other members), or `absent` (not reachable
-///     by any member)
-/// @param ephemeral whether the member loses its records when it stops
-/// @param joined when the member joined the cluster
-/// @param addresses the addresses that other members connect to, each as `host:port`
-/// @param version the version of Rumor that the member runs
-public record Member(
-        String name,
-        String state,
-        String reachability,
-        boolean ephemeral,
-        Instant joined,
-        List<String> addresses,
-        String version) {}
+@NullMarked
+public final class Member extends WrappedResult<dev.rumor.proto.client.v2.Member> {
+
+    Member(dev.rumor.proto.client.v2.Member message) {
+        super(message);
+    }
+
+    public String name() {
+        return message.getName();
+    }
+
+    /// `joining` (the member does not have all records yet) or `active`.
+    public String state() {
+        return message.getState();
+    }
+
+    /// `self`, `connected`, `indirect` (connected to other members), or `absent` (not reachable by any member).
+    public String reachability() {
+        return message.getReachability();
+    }
+
+    /// Whether the member loses its records when it stops.
+    public boolean ephemeral() {
+        return message.getEphemeral();
+    }
+
+    /// When the member joined the cluster.
+    public Instant joined() {
+        return Instant.ofEpochMilli(message.getJoinedMs());
+    }
+
+    /// The addresses that other members connect to, each as `host:port`.
+    public List<String> addresses() {
+        return message.getAddressesList();
+    }
+
+    /// The version of Rumor that the member runs.
+    public String version() {
+        return message.getVersion();
+    }
+}

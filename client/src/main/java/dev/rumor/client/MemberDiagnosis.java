@@ -1,5 +1,7 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.proto.client.v2.DiagnosisReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -7,42 +9,119 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// Explains why one node considers a member present or absent.
-///
-/// @param suspected whether the member is unreachable, but not absent yet
-/// @param recentAbsences how often the member was absent recently
-/// @param heldAbsent how long a flapping member that is reachable again remains absent, or zero
-/// @param observers the reachable members that hear the member, have lost it or cannot connect to it, ordered by name.
-///     Empty below the cluster version 0.4
-/// @param changes the last changes that the node has seen since its start, the oldest one first
-/// @param brokenLinks all broken links that the node knows, including those between other members
-/// @param flappingMembers the names of all members that were absent several times recently
 @NullMarked
-public record MemberDiagnosis(
-        Member member,
-        boolean suspected,
-        int recentAbsences,
-        Duration heldAbsent,
-        List<Observer> observers,
-        List<Change> changes,
-        List<BrokenLink> brokenLinks,
-        List<String> flappingMembers) {
+public final class MemberDiagnosis extends WrappedResult<DiagnosisReply> {
+
+    MemberDiagnosis(DiagnosisReply message) {
+        super(message);
+    }
+
+    public Member member() {
+        return new Member(message.getMember());
+    }
+
+    /// Whether the member is unreachable, but not absent yet.
+    public boolean suspected() {
+        return message.getSuspected();
+    }
+
+    /// How often the member was absent recently.
+    public int recentAbsences() {
+        return message.getRecentAbsences();
+    }
+
+    /// How long a flapping member that is reachable again remains absent, or zero.
+    public Duration heldAbsent() {
+        return Duration.ofMillis(message.getHeldAbsentMs());
+    }
+
+    /// The reachable members that hear the member, have lost it or cannot connect to it, ordered by name. Empty below
+    /// the cluster version 0.4.
+    public List<Observer> observers() {
+        return message.getObserversList().stream().map(Observer::new).toList();
+    }
+
+    /// The last changes that the node has seen since its start, the oldest one first.
+    public List<Change> changes() {
+        return message.getChangesList().stream().map(Change::new).toList();
+    }
+
+    /// All broken links that the node knows, including those between other members.
+    public List<BrokenLink> brokenLinks() {
+        return message.getBrokenLinksList().stream().map(BrokenLink::new).toList();
+    }
+
+    /// The names of all members that were absent several times recently.
+    public List<String> flappingMembers() {
+        return message.getFlappingMembersList();
+    }
 
     /// Whether the member was absent several times recently.
     public boolean flapping() {
-        return flappingMembers.contains(member.name());
+        return flappingMembers().contains(member().name());
     }
 
-    /// @param state `heard`, `lost` (the heartbeats have ended), or `broken` (the observer cannot connect to the
-    ///     member, but other members can)
-    /// @param lastHeard empty if never. Another node reports only changes, so this is the current time
-    ///     while it hears the member
-    /// @param roundTrip empty if it is unknown. The value of another node is that of its last report
-    public record Observer(String name, String state, Optional<Instant> lastHeard, Optional<Duration> roundTrip) {}
+    public static final class Observer extends WrappedResult<DiagnosisReply.Observer> {
 
-    /// @param kind `unreachable` (the member is suspected), `stopped` (the same, after it has announced its stop),
-    ///     `reachable` (the suspicion has ended), `absent`, or `present` (the absence has ended)
-    public record Change(Instant time, String kind) {}
+        Observer(DiagnosisReply.Observer message) {
+            super(message);
+        }
+
+        public String name() {
+            return message.getName();
+        }
+
+        /// `heard`, `lost` (the heartbeats have ended), or `broken` (the observer cannot connect to the member, but
+        /// other members can).
+        public String state() {
+            return message.getState();
+        }
+
+        /// Empty if never. Another node reports only changes, so this is the current time while it hears the member.
+        public Optional<Instant> lastHeard() {
+            return Optional.of(message.getHeardMs())
+                    .filter(millis -> millis > 0)
+                    .map(Instant::ofEpochMilli);
+        }
+
+        /// Empty if it is unknown. The value of another node is that of its last report.
+        public Optional<Duration> roundTrip() {
+            return Optional.of(message.getRoundTripUs())
+                    .filter(micros -> micros > 0)
+                    .map(micros -> Duration.ofNanos(micros * 1_000L));
+        }
+    }
+
+    public static final class Change extends WrappedResult<DiagnosisReply.Change> {
+
+        Change(DiagnosisReply.Change message) {
+            super(message);
+        }
+
+        public Instant time() {
+            return Instant.ofEpochMilli(message.getTimeMs());
+        }
+
+        /// `unreachable` (the member is suspected), `stopped` (the same, after it has announced its stop), `reachable`
+        /// (the suspicion has ended), `absent`, or `present` (the absence has ended).
+        public String kind() {
+            return message.getKind();
+        }
+    }
 
     /// The names of two reachable members that cannot connect to each other.
-    public record BrokenLink(String one, String other) {}
+    public static final class BrokenLink extends WrappedResult<DiagnosisReply.BrokenLink> {
+
+        BrokenLink(DiagnosisReply.BrokenLink message) {
+            super(message);
+        }
+
+        public String one() {
+            return message.getOne();
+        }
+
+        public String other() {
+            return message.getOther();
+        }
+    }
 }

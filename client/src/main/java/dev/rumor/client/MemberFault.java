@@ -1,33 +1,54 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.proto.client.v2.FaultReport;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// A member that runs, but cannot keep up with its cluster. If it has no disk fault and is not too small, its fault
 /// has ended, and it is catching up.
-///
-/// @param member the name of the member
-/// @param disk `full`, `hanging`, `read-only` or `failing`; empty if the disk works
-/// @param tooSmall whether the member cannot hold the keys of its cluster
-/// @param behind for how long the member has been unable to store or apply some record; zero if it lacks none, and
-///     empty if it runs a release that does not state this
 @NullMarked
-public record MemberFault(String member, String disk, boolean tooSmall, Optional<Duration> behind) {
+public final class MemberFault extends WrappedResult<FaultReport> {
+
+    MemberFault(FaultReport message) {
+        super(message);
+    }
+
+    /// The name of the member.
+    public String member() {
+        return message.getMember();
+    }
+
+    /// `full`, `hanging`, `read-only` or `failing`; empty if the disk works.
+    public String disk() {
+        return message.getDisk();
+    }
+
+    /// Whether the member cannot hold the keys of its cluster.
+    public boolean tooSmall() {
+        return message.getTooSmall();
+    }
+
+    /// For how long the member has been unable to store or apply some record; zero if it lacks none, and empty if it
+    /// runs a release that does not state this.
+    public Optional<Duration> behind() {
+        return message.hasBehindMs() ? Optional.of(Duration.ofMillis(message.getBehindMs())) : Optional.empty();
+    }
 
     /// The cause for people, such as `disk full` or `too small`.
     public String cause() {
-        if (disk.isEmpty()) {
-            return tooSmall ? "too small" : "catching up";
+        if (disk().isEmpty()) {
+            return tooSmall() ? "too small" : "catching up";
         }
-        return "disk " + disk + (tooSmall ? " and too small" : "");
+        return "disk " + disk() + (tooSmall() ? " and too small" : "");
     }
 
     /// The cause and the lag for people, such as `disk full, 42 s behind`.
     public String description() {
         return cause()
-                + behind.map(time -> time.isZero()
+                + behind().map(time -> time.isZero()
                                 ? ", not behind"
                                 : ", " + Quantity.number(time.plusMillis(999).toSeconds()) + " s behind")
                         .orElse("");

@@ -1,31 +1,72 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.proto.client.v2.RevertReply;
+import dev.rumor.proto.client.v2.RevertStep;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The changes of a [Revert].
-///
-/// @param id changes with any of the steps, see [Revert#plan]
-/// @param steps the first [#MAX_STEPS] changes, sorted by key
-/// @param changes the number of all changes; 0 if the keys already have the earlier values
-/// @param deletions how many of the changes delete a key
-/// @param records how many records the changes need
 @NullMarked
-public record RevertPlan(String id, List<Step> steps, int changes, int deletions, int records) {
+public final class RevertPlan extends WrappedResult<RevertReply> {
 
     public static final int MAX_STEPS = 1_000;
 
-    /// @param current the value that is replaced; empty if the key does not exist
-    /// @param restored the write whose value returns; empty if the key is deleted
-    public record Step(String key, Optional<RecordId> current, Optional<RecordId> restored) {}
+    RevertPlan(RevertReply message) {
+        super(message);
+    }
 
-    public RevertPlan {
-        steps = List.copyOf(steps);
+    /// Changes with any of the steps, see [Revert#plan].
+    public String id() {
+        return message.getPlan();
+    }
+
+    /// The first [#MAX_STEPS] changes, sorted by key.
+    public List<Step> steps() {
+        return message.getStepsList().stream().map(Step::new).toList();
+    }
+
+    /// The number of all changes; 0 if the keys already have the earlier values.
+    public int changes() {
+        return message.getChanges();
+    }
+
+    /// How many of the changes delete a key.
+    public int deletions() {
+        return message.getDeletions();
+    }
+
+    /// How many records the changes need.
+    public int records() {
+        return message.getRecords();
+    }
+
+    public static final class Step extends WrappedResult<RevertStep> {
+
+        Step(RevertStep message) {
+            super(message);
+        }
+
+        public String key() {
+            return message.getKey();
+        }
+
+        /// The value that is replaced; empty if the key does not exist.
+        public Optional<RecordId> current() {
+            return Optional.of(message.getCurrent()).filter(id -> !id.isEmpty()).map(RecordId::parse);
+        }
+
+        /// The write whose value returns; empty if the key is deleted.
+        public Optional<RecordId> restored() {
+            return Optional.of(message.getRestored())
+                    .filter(id -> !id.isEmpty())
+                    .map(RecordId::parse);
+        }
     }
 
     /// Whether all changes become visible at the same time.
     public boolean isAtomic() {
-        return records <= 1;
+        return records() <= 1;
     }
 }

@@ -1,10 +1,28 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.proto.client.v2.RevertProgressReply;
 import org.jspecify.annotations.NullMarked;
 
 /// A finished step of a large [Revert]. A node first compares all keys with their history, and then writes.
-///
-/// @param keys the number of keys that this step has compared or written
-/// @param bytes the size of the values that these keys get
 @NullMarked
-public record RevertProgress(boolean isWritten, int keys, long bytes) {}
+public final class RevertProgress extends WrappedResult<RevertProgressReply> {
+
+    RevertProgress(RevertProgressReply message) {
+        super(message);
+    }
+
+    public boolean isWritten() {
+        return message.getWritten();
+    }
+
+    /// The number of keys that this step has compared or written.
+    public int keys() {
+        return message.getKeys();
+    }
+
+    /// The size of the values that these keys get.
+    public long bytes() {
+        return message.getValueBytes();
+    }
+}

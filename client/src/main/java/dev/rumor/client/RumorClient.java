@@ -875,10 +875,7 @@ public final class RumorClient implements AutoCloseable {
                         .setSkipUnknown(skipUnknown)
                         .setDryRun(isDryRun));
         CompletableFuture<ClientReply> answer = requests()
-                .follow(
-                        request,
-                        wait.within(),
-                        step -> progress.accept(HistoryMessages.fromProtobuf(step.getRevertProgress())));
+                .follow(request, wait.within(), step -> progress.accept(new RevertProgress(step.getRevertProgress())));
         ClientReply reply = Connection.checkReply(await(answer), AnsweredCase.REVERT);
         return HistoryMessages.fromProtobuf(reply.getRevert(), wait);
     }
@@ -1062,7 +1059,10 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getUsageBuilder().setKey(Arguments.required(key, "key")).setPrefix(isPrefix);
         ClientReply reply = clusterRequest(request, AnsweredCase.USAGE);
-        return new KeyUsage(key, isPrefix, UsageMessages.hosts(reply.getUsage()));
+        return new KeyUsage(
+                key,
+                isPrefix,
+                reply.getUsage().getHostsList().stream().map(KeyUsage.Host::new).toList());
     }
 
     /// Makes the members forget that a client has read a key or a prefix, until it reads again. Returns the members
@@ -1113,15 +1113,16 @@ public final class RumorClient implements AutoCloseable {
     /// The members of the cluster, ordered by name, including the daemon itself.
     public List<Member> members() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setMembers(MembersRequest.getDefaultInstance());
-        return StatusMessages.fromProtobuf(
-                request(request, Duration.ZERO, AnsweredCase.MEMBERS).getMembers());
+        return request(request, Duration.ZERO, AnsweredCase.MEMBERS).getMembers().getMembersList().stream()
+                .map(Member::new)
+                .toList();
     }
 
     /// Explains why the daemon considers a member present or absent.
     ///
     /// @throws RumorException with [ErrorCode#NOT_KNOWN] if no member has this name
     public MemberDiagnosis diagnose(String member) {
-        return DiagnosisMessages.fromProtobuf(requestDiagnosis(member));
+        return new MemberDiagnosis(requestDiagnosis(member));
     }
 
     /// The public key of a member, for `rumor tail --origin`. Empty without security. Fails like [#diagnose].
@@ -1141,7 +1142,7 @@ public final class RumorClient implements AutoCloseable {
     public DoctorReport doctor() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setDoctor(DoctorRequest.getDefaultInstance());
         ClientReply reply = clusterRequest(request, AnsweredCase.DOCTOR);
-        return DiagnosisMessages.fromProtobuf(reply.getDoctor());
+        return new DoctorReport(reply.getDoctor());
     }
 
     /// The name and the tags in the settings of the daemon. Needs no right.
@@ -1151,36 +1152,12 @@ public final class RumorClient implements AutoCloseable {
 
     public Status status() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
-        return StatusMessages.fromProtobuf(
-                request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
-    }
-
-    /// Returns how far you can rely on the keys of the daemon; empty if it runs release 0.2.
-    public Optional<Health> health() {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
-        return StatusMessages.health(
-                request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
-    }
-
-    /// Returns the present members that have a disk fault or are too small, including the daemon. Daemons report
-    /// them since release 0.4.
-    public List<MemberFault> faults() {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
-        return StatusMessages.faults(
-                request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
-    }
-
-    /// Returns the seeds that have not answered, while the daemon is not [synchronised][Health#synchronised].
-    /// Daemons report them since release 0.5.
-    public List<String> awaitedSeeds() {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
-        return List.copyOf(
-                request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus().getAwaitedSeedsList());
+        return new Status(request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
     }
 
     /// Returns the versions of the daemon and of its cluster.
     public Versions versions() {
-        return StatusMessages.fromProtobuf(request(VersionExchange.request(), Duration.ZERO, AnsweredCase.VERSIONS)
+        return new Versions(request(VersionExchange.request(), Duration.ZERO, AnsweredCase.VERSIONS)
                 .getVersions());
     }
 

@@ -38,7 +38,7 @@ final class SchemaMessages {
                 reply.getUnchecked(),
                 reply.getInvalid(),
                 reply.getViolationsList().stream()
-                        .map(each -> new SchemaReport.Violation(each.getKey(), each.getProblem()))
+                        .map(SchemaReport.Violation::new)
                         .toList());
     }
 }

@@ -5,19 +5,52 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// An instance of a service in the catalogue.
-///
-/// @param definition without the definitions of its checks, which only its own member knows
-/// @param checks the checks of the instance; see also [CatalogMember#checks]
-/// @param status the worst status of the checks of the instance and its member. Critical if the member is absent,
-///     except for [#isPresumedHealthy]
-/// @param written when the definition or a check of the instance has last changed
 @NullMarked
-public record ServiceInstance(
-        CatalogMember member,
-        ServiceDefinition definition,
-        List<CheckState> checks,
-        CheckStatus status,
-        Instant written) {
+public final class ServiceInstance extends ResultValue {
+
+    private final CatalogMember member;
+    private final ServiceDefinition definition;
+    private final List<CheckState> checks;
+    private final CheckStatus status;
+    private final Instant written;
+
+    ServiceInstance(
+            CatalogMember member,
+            ServiceDefinition definition,
+            List<CheckState> checks,
+            CheckStatus status,
+            Instant written) {
+        this.member = member;
+        this.definition = definition;
+        this.checks = checks;
+        this.status = status;
+        this.written = written;
+    }
+
+    public CatalogMember member() {
+        return member;
+    }
+
+    /// Without the definitions of its checks, which only its own member knows.
+    public ServiceDefinition definition() {
+        return definition;
+    }
+
+    /// The checks of the instance; see also [CatalogMember#checks].
+    public List<CheckState> checks() {
+        return checks;
+    }
+
+    /// The worst status of the checks of the instance and its member. Critical if the member is absent, except for
+    /// [#isPresumedHealthy].
+    public CheckStatus status() {
+        return status;
+    }
+
+    /// When the definition or a check of the instance has last changed.
+    public Instant written() {
+        return written;
+    }
 
     /// The name of the service.
     public String name() {
@@ -45,5 +78,10 @@ public record ServiceInstance(
     /// Whether an isolated node reports the last known status, because the service has no other healthy instance.
     public boolean isPresumedHealthy() {
         return member.isAbsent() && isHealthy();
+    }
+
+    @Override
+    List<Object> content() {
+        return List.of(member, definition, checks, status, written);
     }
 }

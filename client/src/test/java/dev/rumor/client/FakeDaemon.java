@@ -9,6 +9,7 @@ import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.Gap;
+import dev.rumor.proto.client.v2.HealthReport;
 import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.ReadRecord;
@@ -102,6 +103,7 @@ public final class FakeDaemon implements AutoCloseable {
                         request,
                         ClientReply.newBuilder()
                                 .setStatus(StatusReply.newBuilder()
+                                        .setHealth(HealthReport.newBuilder().setSynchronised(true))
                                         .setLimits(Limits.newBuilder().setMaxPayload(maxPayload)))));
     }
 

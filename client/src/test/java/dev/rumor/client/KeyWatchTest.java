@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.WATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// A watch loses its connection after the first reply.
 class KeyWatchTest {
 
-    private static final KeyEvent CHANGE = new KeyEvent.Changed(new KeyValue(
+    private static final KeyEvent CHANGE = new KeyEvent.Changed(RESULTS.value(
             "k",
             new byte[1],
             new RecordId(FakeDaemon.ORIGIN, 1),

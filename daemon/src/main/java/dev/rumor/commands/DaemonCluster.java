@@ -67,7 +67,7 @@ final class DaemonCluster implements BenchCluster {
         }
         for (RumorClient client : clients) {
             while (client.status().connected() < plan.nodes() - 1
-                    || !client.health().orElseThrow().synchronised()) {
+                    || !client.status().health().synchronised()) {
                 Thread.sleep(POLL_INTERVAL);
             }
             int member = subscriptions.size();

@@ -1,5 +1,7 @@
 package dev.rumor.dns;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckStatus;
@@ -87,7 +89,7 @@ record SampleCatalog(
     }
 
     static CatalogMember member(String name, String address) {
-        return new CatalogMember(name, name, address, 7400, "0.3.0", Map.of(), false, List.of(), Instant.EPOCH);
+        return RESULTS.catalogMember(name, name, address, 7400, "0.3.0", Map.of(), false, List.of(), Instant.EPOCH);
     }
 
     static ServiceDefinition at(String name, String address) {
@@ -99,7 +101,7 @@ record SampleCatalog(
     }
 
     private static ServiceInstance instance(CatalogMember member, ServiceDefinition definition, CheckStatus status) {
-        return new ServiceInstance(member, definition, List.of(), status, Instant.EPOCH);
+        return RESULTS.instance(member, definition, List.of(), status, Instant.EPOCH);
     }
 
     @Override

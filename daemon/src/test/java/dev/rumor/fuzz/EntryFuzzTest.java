@@ -1,5 +1,6 @@
 package dev.rumor.fuzz;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -151,7 +152,7 @@ class EntryFuzzTest {
     }
 
     private static CheckState state(String kind) {
-        return new CheckState("up", "Up", kind, CheckStatus.WARNING, "notes", "output", "web-1");
+        return RESULTS.check("up", "Up", kind, CheckStatus.WARNING, "notes", "output", "web-1");
     }
 
     private static Registration.Check check(String kind, CheckDefinition definition) {

@@ -9,12 +9,11 @@ import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
-import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.JobStatus;
-import dev.rumor.client.KeyUsage;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.DoctorJson;
@@ -317,7 +316,7 @@ class QuestionFuzzTest {
     }
 
     private static void addOtherAnswers() {
-        var finding = new Finding(Finding.Severity.WARNING, "disk", "a", "it is full", "free space");
+        var finding = DiagnosisResults.finding(Finding.Severity.WARNING, "disk", "a", "it is full", "free space");
         var access = new DoctorCodec.AccessState("one", "two", Optional.of(Map.of("ci", true)));
         use(
                 ANSWERS,
@@ -325,7 +324,7 @@ class QuestionFuzzTest {
                 DoctorCodec::decodeAnswer,
                 DoctorCodec.encodeAnswer(new DoctorCodec.Findings(1_000, 9, List.of(finding), Optional.of(access))),
                 answer -> {
-                    DoctorJson.format(new DoctorReport(answer.findings(), 2, 2));
+                    DoctorJson.format(DiagnosisResults.report(answer.findings(), 2, 2));
                     assertThat(DoctorCodec.decodeAnswer(DoctorCodec.encodeAnswer(answer)))
                             .isPresent();
                 });
@@ -353,7 +352,7 @@ class QuestionFuzzTest {
                 content -> UsageCodec.decodeHost("a", content),
                 usage.build().toByteArray(),
                 host -> {
-                    UsageJson.format(new KeyUsage("web/a", false, List.of(host)));
+                    UsageJson.format(RESULTS.usage("web/a", false, List.of(host)));
                     assertThat(UsageCodec.encodeHost(host, 1_000)).hasSizeLessThanOrEqualTo(1_000);
                 });
         ANSWERS.binary("codes", QuestionFuzzTest::codes, new byte[] {1});

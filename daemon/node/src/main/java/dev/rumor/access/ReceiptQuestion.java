@@ -1,5 +1,7 @@
 package dev.rumor.access;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.AccessResult;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.log.Origin;
@@ -66,7 +68,7 @@ final class ReceiptQuestion implements Question {
                 missing.put(name, receipt.reason);
             }
         });
-        done.accept(new AccessResult(
+        done.accept(RESULTS.accessResult(
                 isPresent.size(), missing, receipts.values().stream().anyMatch(each -> each.isRefusal)));
     }
 }

@@ -4,7 +4,6 @@ import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Handling;
-import dev.rumor.client.Health;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyScope;
@@ -13,7 +12,6 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
-import dev.rumor.client.MemberFault;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
@@ -216,9 +214,6 @@ public interface Session {
             Status status,
             List<Member> members,
             Versions versions,
-            Health health,
-            List<MemberFault> faults,
-            List<String> awaitedSeeds,
             boolean isCaughtUp,
             List<String> lagging,
             Duration lag,

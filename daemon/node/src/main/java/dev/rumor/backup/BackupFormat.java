@@ -3,6 +3,7 @@ package dev.rumor.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.rumor.client.BackupSummary;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.deletions.Bucket;
@@ -95,7 +96,7 @@ final class BackupFormat {
 
         BackupSummary summary(Header header, long bytes, String sha256) {
             Instant time = Instant.ofEpochMilli(header.millis());
-            return new BackupSummary(header.node(), time, keys, writes, rollouts, bytes, sha256, header.outOfContact());
+            return KeyResults.backup(header.node(), time, keys, writes, rollouts, bytes, sha256, header.outOfContact());
         }
     }
 

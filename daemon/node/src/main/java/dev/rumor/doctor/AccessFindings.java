@@ -2,6 +2,7 @@ package dev.rumor.doctor;
 
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.security.KnownClients;
@@ -74,7 +75,7 @@ final class AccessFindings {
     }
 
     static Finding warning(String member, String message, String remedy) {
-        return new Finding(Finding.Severity.WARNING, KIND, member, message, remedy);
+        return DiagnosisResults.finding(Finding.Severity.WARNING, KIND, member, message, remedy);
     }
 
     /// Whether all members usually have this finding, so that a report needs it only once.

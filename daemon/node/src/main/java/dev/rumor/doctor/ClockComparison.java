@@ -3,6 +3,7 @@ package dev.rumor.doctor;
 import static dev.rumor.client.Finding.Severity.WARNING;
 
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.state.cluster.ClusterClock;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class ClockComparison {
                 String others = lower.differsFrom(upper)
                         ? "the other half of the members, and no majority shows which time is right"
                         : "the cluster";
-                findings.add(new Finding(
+                findings.add(DiagnosisResults.finding(
                         WARNING,
                         "clock",
                         member,

@@ -8,6 +8,7 @@ import static dev.rumor.protocol.query.MemberQueries.canAnswer;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.ShortList;
 import dev.rumor.host.NodeState;
@@ -79,7 +80,7 @@ final class ClusterFindings {
         findings.sort(Comparator.comparing(Finding::severity).reversed().thenComparing(Finding::member));
         Set<String> names = new TreeSet<>(members.keySet());
         names.add(self);
-        return new DoctorReport(findings.stream().limit(MAX_FINDINGS).toList(), names.size(), (int)
+        return DiagnosisResults.report(findings.stream().limit(MAX_FINDINGS).toList(), names.size(), (int)
                 names.stream().filter(answers::containsKey).count());
     }
 
@@ -216,6 +217,6 @@ final class ClusterFindings {
     }
 
     private void add(Severity severity, String kind, String member, String message, String remedy) {
-        findings.add(new Finding(severity, kind, member, message, remedy));
+        findings.add(DiagnosisResults.finding(severity, kind, member, message, remedy));
     }
 }

@@ -3,6 +3,7 @@ package dev.rumor.doctor;
 import static dev.rumor.client.Finding.Severity.WARNING;
 
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.state.cluster.DeletionWarnings;
 import dev.rumor.state.deletions.Deletions;
@@ -21,7 +22,7 @@ final class DeletionFindings {
         List<Finding> findings = new ArrayList<>();
         long late = warnings.recentLateWrites();
         if (late > 0) {
-            findings.add(new Finding(
+            findings.add(DiagnosisResults.finding(
                     WARNING,
                     LATE_WRITE,
                     member,
@@ -32,7 +33,7 @@ final class DeletionFindings {
         }
         if (warnings.isRecentlyShortened()) {
             long days = warnings.remembered().toDays();
-            findings.add(new Finding(
+            findings.add(DiagnosisResults.finding(
                     WARNING,
                     DELETIONS,
                     member,

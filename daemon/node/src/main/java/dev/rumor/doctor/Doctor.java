@@ -6,6 +6,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.host.Callback;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.PeriodicChecks;
@@ -145,7 +146,7 @@ public final class Doctor implements NodeFeature {
     }
 
     private void deliver(DoctorReport report) {
-        DoctorReport limited = new DoctorReport(
+        DoctorReport limited = DiagnosisResults.report(
                 report.findings().stream().map(FindingDetails::hide).distinct().toList(),
                 report.members(),
                 report.answered());

@@ -2,6 +2,7 @@ package dev.rumor.doctor;
 
 import dev.rumor.api.FileProblem;
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.text.TerminalText;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ final class FileChecks {
                 .forEach(each -> log.warn("check of the files: {}", TerminalText.escape(each.reason())));
         logged = problems;
         List<Finding> findings = problems.stream()
-                .map(each -> new Finding(
+                .map(each -> DiagnosisResults.finding(
                         Finding.Severity.WARNING,
                         KIND,
                         member,

@@ -1,6 +1,7 @@
 package dev.rumor.doctor;
 
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -43,6 +44,6 @@ final class FindingDetails {
     }
 
     private static Finding with(Finding finding, String message, String remedy) {
-        return new Finding(finding.severity(), finding.kind(), finding.member(), message, remedy);
+        return DiagnosisResults.finding(finding.severity(), finding.kind(), finding.member(), message, remedy);
     }
 }

@@ -5,6 +5,7 @@ import static dev.rumor.client.Finding.Severity.UNKNOWN;
 import static dev.rumor.client.Finding.Severity.WARNING;
 
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.Quantity;
@@ -55,7 +56,7 @@ final class HostFiles {
             result = inspection
                     .copy()
                     .orTimeout(MAX_SECONDS, TimeUnit.SECONDS)
-                    .exceptionally(failure -> List.of(new Finding(
+                    .exceptionally(failure -> List.of(DiagnosisResults.finding(
                             UNKNOWN,
                             "unknown",
                             name,
@@ -72,7 +73,7 @@ final class HostFiles {
             checkSpace(directory.getUsableSpace(), directory.getTotalSpace()).ifPresent(findings::add);
             File[] keys = directory.listFiles((parent, file) -> file.endsWith(".key") || file.equals(Token.LOCAL_FILE));
             if (keys == null) {
-                findings.add(new Finding(
+                findings.add(DiagnosisResults.finding(
                         CRITICAL,
                         "disk",
                         name,
@@ -92,7 +93,7 @@ final class HostFiles {
     Optional<Finding> checkSpace(long free, long total) {
         return free >= Math.min(total / 10, LOW_BYTES)
                 ? Optional.empty()
-                : Optional.of(new Finding(
+                : Optional.of(DiagnosisResults.finding(
                         WARNING,
                         "disk",
                         name,
@@ -107,7 +108,7 @@ final class HostFiles {
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(path);
             boolean isWritable = mode.contains(PosixFilePermission.OTHERS_WRITE);
             return isWritable || mode.contains(PosixFilePermission.OTHERS_READ)
-                    ? Optional.of(new Finding(
+                    ? Optional.of(DiagnosisResults.finding(
                             WARNING,
                             SECRET_FILE,
                             name,
@@ -115,7 +116,7 @@ final class HostFiles {
                             "run 'chmod o-rwx' on this file, and replace the secret if you do not trust them"))
                     : Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(new Finding(
+            return Optional.of(DiagnosisResults.finding(
                     WARNING,
                     SECRET_FILE,
                     name,

@@ -7,6 +7,7 @@ import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.client.Health;
 import dev.rumor.client.MemberFault;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.host.KeyLimit;
 import dev.rumor.host.NodeState;
 import dev.rumor.keys.replica.KeyValues;
@@ -66,7 +67,7 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
                 .filter(each -> disk.isEmpty() || !List.of("disk", "unknown").contains(each.kind()))
                 .forEach(findings::add);
         for (Origin each : state.connectivity().map(Connectivity::flapping).orElse(List.of())) {
-            findings.add(new Finding(
+            findings.add(DiagnosisResults.finding(
                     WARNING,
                     "flapping",
                     each.name(),
@@ -79,15 +80,17 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
     static Finding of(MemberFault fault) {
         if (fault.disk().isEmpty()) {
             return fault.tooSmall()
-                    ? new Finding(CRITICAL, "capacity", fault.member(), fault.description(), "raise its heap (-Xmx)")
-                    : new Finding(WARNING, "lagging", fault.member(), fault.description(), "wait, or read its log");
+                    ? DiagnosisResults.finding(
+                            CRITICAL, "capacity", fault.member(), fault.description(), "raise its heap (-Xmx)")
+                    : DiagnosisResults.finding(
+                            WARNING, "lagging", fault.member(), fault.description(), "wait, or read its log");
         }
         String remedy = switch (fault.disk()) {
             case "full" -> "free space on the disk of its data directory";
             case "read-only" -> "repair the file system of its data directory, and mount it for writing";
             default -> "check the device of its data directory, and the log of the kernel";
         };
-        return new Finding(CRITICAL, "disk", fault.member(), fault.description(), remedy);
+        return DiagnosisResults.finding(CRITICAL, "disk", fault.member(), fault.description(), remedy);
     }
 
     private Optional<Finding> keyLimit(NodeState state) {
@@ -204,6 +207,6 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
     }
 
     private Optional<Finding> found(Severity severity, String kind, String message, String remedy) {
-        return Optional.of(new Finding(severity, kind, name, message, remedy));
+        return Optional.of(DiagnosisResults.finding(severity, kind, name, message, remedy));
     }
 }

@@ -1,6 +1,7 @@
 package dev.rumor.doctor;
 
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.security.KnownClients;
 import dev.rumor.wire.entries.JobEntry;
@@ -24,7 +25,7 @@ public final class RevokedSigners {
     }
 
     private static Finding finding(String member, JobEntry job, AccessStatement revocation) {
-        return new Finding(
+        return DiagnosisResults.finding(
                 Finding.Severity.WARNING,
                 WatcherStates.KIND,
                 member,

@@ -2,6 +2,7 @@ package dev.rumor.doctor;
 
 import dev.rumor.api.WatcherState;
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.wire.frame.MalformedException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -97,7 +98,7 @@ public final class WatcherStates {
         }
 
         private Finding finding(String text, String remedy) {
-            return new Finding(Finding.Severity.WARNING, KIND, member, name + ": " + text, remedy);
+            return DiagnosisResults.finding(Finding.Severity.WARNING, KIND, member, name + ": " + text, remedy);
         }
 
         @Override

@@ -11,6 +11,7 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.ClusterResults;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.Format1Id;
 import dev.rumor.protocol.Effect;
@@ -20,7 +21,6 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.MalformedException;
-import dev.rumor.wire.mapping.HealthMapper;
 import dev.rumor.wire.records.OriginCodec;
 import dev.rumor.wire.records.StoredRecord;
 import java.time.Duration;
@@ -123,7 +123,7 @@ public final class ApiMapper {
     }
 
     static Member member(Status.MemberStatus status) {
-        return new Member(
+        return ClusterResults.member(
                 status.member().name(),
                 status.member().isActive() ? "active" : "joining",
                 status.reachability().name().toLowerCase(Locale.ROOT),
@@ -133,10 +133,10 @@ public final class ApiMapper {
                 status.member().release());
     }
 
-    public static dev.rumor.client.Status status(NodeState state) {
+    public static dev.rumor.client.Status status(NodeState state, List<String> awaitedSeeds) {
         Settings settings = state.settings();
         Status status = state.status();
-        return new dev.rumor.client.Status(
+        return ClusterResults.status(
                 settings.name(),
                 settings.cluster(),
                 state.isReady() ? status.origin().toString() : "",
@@ -147,12 +147,15 @@ public final class ApiMapper {
                 (int) status.members().stream()
                         .filter(each -> each.reachability() == Status.Reachability.CONNECTED)
                         .count(),
-                new dev.rumor.client.Status.Limits(
+                ClusterResults.limits(
                         settings.maxPayload(),
                         settings.retention().bytes(),
                         settings.retention().maxBytes()),
                 settings.software(),
-                settings.isEphemeral());
+                settings.isEphemeral(),
+                state.health().orElseThrow(),
+                state.faults(),
+                awaitedSeeds);
     }
 
     static Health health(Status status, KeyHealth keys, String name) {
@@ -165,23 +168,21 @@ public final class ApiMapper {
                         BinaryOperator.minBy(Duration::compareTo));
             }
         }
-        return new Health(
-                keys.contact().isSynchronised(),
-                keys.outOfContact(),
-                HealthMapper.durations(keys.contact().clockOffsets()),
-                absentFor,
-                keys.usage(name));
+        Map<String, Duration> clockOffsets = new TreeMap<>();
+        keys.contact().clockOffsets().forEach((member, millis) -> clockOffsets.put(member, Duration.ofMillis(millis)));
+        return ClusterResults.health(
+                keys.contact().isSynchronised(), keys.outOfContact(), clockOffsets, absentFor, keys.usage(name));
     }
 
     public static Versions versions(NodeState state) {
-        return new Versions(
+        return ClusterResults.versions(
                 state.settings().software(),
                 state.status().clusterVersion().toString(),
                 state.status().heldBackBy());
     }
 
     private static dev.rumor.client.Status.Log log(Status.LogStatus log) {
-        return new dev.rumor.client.Status.Log(
+        return ClusterResults.log(
                 log.origin().toString(), log.begin().number(), log.stored().number(), log.committed());
     }
 

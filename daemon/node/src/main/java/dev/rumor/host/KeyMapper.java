@@ -1,5 +1,7 @@
 package dev.rumor.host;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
@@ -7,6 +9,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.internal.ClusterResults;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
@@ -76,7 +79,7 @@ public final class KeyMapper {
     private static KeyValue value(
             String key, byte[] value, StateRecordId id, long millis, Lifetime lifetime, KeyAttributes attributes) {
         boolean expires = lifetime.expiresMillis() != Lifetime.NEVER;
-        return new KeyValue(
+        return RESULTS.value(
                 key,
                 value,
                 ApiMapper.id(id.origin(), id.number()),
@@ -91,7 +94,7 @@ public final class KeyMapper {
     }
 
     public static Health.Keys usage(MapUsage usage, String ownName, boolean isEphemeral, Optional<String> refusal) {
-        return new Health.Keys(
+        return ClusterResults.keys(
                 usage.keys(),
                 usage.limits().maxKeys(),
                 usage.bytes(),

@@ -4,11 +4,11 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.wire.mapping.DiagnosisMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -32,7 +32,7 @@ final class MemberDiagnoses {
         Observations observations = node.core().observations(status.member().origin());
         Observations.Verdict verdict = observations.verdict();
         Connectivity connectivity = node.core().connectivity();
-        MemberDiagnosis diagnosis = new MemberDiagnosis(
+        MemberDiagnosis diagnosis = DiagnosisResults.diagnosis(
                 ApiMapper.member(status),
                 verdict.isSuspected(),
                 verdict.recentAbsences(),
@@ -54,16 +54,16 @@ final class MemberDiagnoses {
     }
 
     private static MemberDiagnosis.Observer observer(Observations.Observer observer) {
-        return DiagnosisMapper.observer(
+        return DiagnosisResults.observer(
                 observer.origin().name(), label(observer.state()), observer.heardMillis(), observer.roundTripMicros());
     }
 
     private static MemberDiagnosis.Change change(Observations.Change change) {
-        return new MemberDiagnosis.Change(Instant.ofEpochMilli(change.millis()), label(change.kind()));
+        return DiagnosisResults.change(Instant.ofEpochMilli(change.millis()), label(change.kind()));
     }
 
     private static MemberDiagnosis.BrokenLink link(Connectivity.BrokenLink link) {
-        return new MemberDiagnosis.BrokenLink(link.one().name(), link.other().name());
+        return DiagnosisResults.brokenLink(link.one().name(), link.other().name());
     }
 
     private static String label(Enum<?> value) {

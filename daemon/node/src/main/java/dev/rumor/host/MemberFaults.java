@@ -1,6 +1,7 @@
 package dev.rumor.host;
 
 import dev.rumor.client.MemberFault;
+import dev.rumor.client.internal.ClusterResults;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.DiskFault;
@@ -41,7 +42,7 @@ final class MemberFaults {
                     || isTooSmall
                     || behind.filter(Duration::isPositive).isPresent();
             if (hasFault && each.reachability() != Status.Reachability.ABSENT) {
-                faults.put(name, new MemberFault(name, disk, isTooSmall, behind));
+                faults.put(name, ClusterResults.fault(name, disk, isTooSmall, behind));
             }
         }
         return List.copyOf(faults.values());

@@ -12,6 +12,7 @@ import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.Pacing;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.doctor.WatcherStates;
 import dev.rumor.keys.replica.MemberEntries.Known;
@@ -263,7 +264,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     }
 
     private Finding finding(String name, String problem, String remedy) {
-        return new Finding(
+        return DiagnosisResults.finding(
                 Finding.Severity.WARNING, WatcherStates.KIND, self, "the job " + name + ": " + problem, remedy);
     }
 

@@ -20,7 +20,6 @@ import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
-import dev.rumor.client.Health;
 import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
@@ -30,7 +29,6 @@ import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
-import dev.rumor.client.MemberFault;
 import dev.rumor.client.Purged;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
@@ -651,27 +649,6 @@ public final class Rumor implements AutoCloseable {
     /// @throws RumorException if the node has stopped
     public Status status() {
         return await(session.overview()).status();
-    }
-
-    /// Returns how far you can rely on the keys of this node.
-    ///
-    /// @throws RumorException if the node has stopped
-    public Health health() {
-        return await(session.overview()).health();
-    }
-
-    /// Returns the present members that have a disk fault or are too small, including this node.
-    ///
-    /// @throws RumorException if the node has stopped
-    public List<MemberFault> faults() {
-        return await(session.overview()).faults();
-    }
-
-    /// Returns the seeds that have not answered, while this node is not [synchronised][Health#synchronised].
-    ///
-    /// @throws RumorException if the node has stopped
-    public List<String> awaitedSeeds() {
-        return await(session.overview()).awaitedSeeds();
     }
 
     /// Returns the versions of this node and of its cluster.

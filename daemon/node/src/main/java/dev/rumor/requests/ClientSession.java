@@ -325,12 +325,9 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<Overview> overview() {
         return fromState(state -> new Overview(
-                ApiMapper.status(state),
+                ApiMapper.status(state, parts.keys().awaitedSeeds()),
                 ApiMapper.members(state),
                 ApiMapper.versions(state),
-                state.health().orElseThrow(),
-                state.faults(),
-                parts.keys().awaitedSeeds(),
                 state.status().isCaughtUp(),
                 state.laggingMembers(),
                 parts.commitLag().update(state),

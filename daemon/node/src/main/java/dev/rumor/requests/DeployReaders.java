@@ -1,5 +1,7 @@
 package dev.rumor.requests;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
@@ -57,6 +59,6 @@ record DeployReaders(Session session) {
 
     /// The names are optional, so the limit for questions must not fail a deployment.
     private CompletableFuture<KeyUsage> usage(String key) {
-        return session.usage(key, false).exceptionally(failure -> new KeyUsage(key, false, List.of()));
+        return session.usage(key, false).exceptionally(failure -> RESULTS.usage(key, false, List.of()));
     }
 }

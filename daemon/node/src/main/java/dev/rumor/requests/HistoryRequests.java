@@ -1,5 +1,7 @@
 package dev.rumor.requests;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.History;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
@@ -18,6 +20,7 @@ import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.keys.history.Authorship;
@@ -223,7 +226,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             } else if (isLast) {
                 answer.succeeded(progress.planned().report(Optional.of(result.acknowledgement())));
             } else if (!answer.isDone()) {
-                progress.steps().accept(new RevertProgress(true, part.changes().size(), part.valueBytes()));
+                progress.steps().accept(KeyResults.progress(true, part.changes().size(), part.valueBytes()));
                 write(progress, index + 1, written + part.changes().size());
             }
         });
@@ -271,7 +274,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             if (failure != null) {
                 answer.failed(partial("the purge is stored, but this node may still have the values", failure));
             } else {
-                answer.succeeded(new Purged(
+                answer.succeeded(RESULTS.purged(
                         stored,
                         Stream.concat(
                                         places.stream(),

@@ -7,6 +7,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.client.text.Quantity;
@@ -242,7 +243,7 @@ public final class RestartsFeature implements NodeFeature {
     }
 
     private Finding finding(String job, TurnWait wait, Duration time) {
-        return new Finding(
+        return DiagnosisResults.finding(
                 Finding.Severity.WARNING,
                 WatcherStates.KIND,
                 name,
@@ -263,7 +264,7 @@ public final class RestartsFeature implements NodeFeature {
     }
 
     private Finding finding(RestartLoops.Series loop) {
-        return new Finding(
+        return DiagnosisResults.finding(
                 Finding.Severity.WARNING,
                 WatcherStates.KIND,
                 name,

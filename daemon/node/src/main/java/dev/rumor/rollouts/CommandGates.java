@@ -8,9 +8,9 @@ import dev.rumor.broadcasts.consumers.ProcessState;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyScope;
-import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyUsage.CommandState;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Hash;
@@ -295,7 +295,7 @@ public final class CommandGates {
             Optional<Failure> failure = lastFailure.filter(any -> hasFailed || hasRecentFailure());
             String reason = failure.map(Failure::reason).orElse("");
             String output = failure.map(Failure::output).orElse("");
-            var command = new KeyUsage.Command(watcher.program(), state(), reason, output, false);
+            var command = KeyResults.command(watcher.program(), state(), reason, output, false);
             return new CommandUse(
                     watcher.client(),
                     watcher.prefixes(),

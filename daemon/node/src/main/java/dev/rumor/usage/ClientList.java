@@ -5,6 +5,7 @@ import dev.rumor.client.KeyUsage.Command;
 import dev.rumor.client.KeyUsage.Kind;
 import dev.rumor.client.KeyUsage.Received;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.wire.questions.UsageCodec.ClientsQuestion;
 import java.time.Instant;
@@ -84,7 +85,7 @@ final class ClientList {
             readers.keySet().removeIf(job::replaces);
             job.interests().stream()
                     .filter(each -> matches(each, job))
-                    .forEach(each -> all.add(new Client(
+                    .forEach(each -> all.add(KeyResults.client(
                             last.map(Client::name).orElse(each.client()),
                             each.key(),
                             true,
@@ -156,7 +157,7 @@ final class ClientList {
     }
 
     private static Client client(Interest of, Kind kind, long millis, String write, Received received) {
-        return new Client(
+        return KeyResults.client(
                 of.client(),
                 of.key(),
                 of.isPrefix(),
@@ -175,8 +176,8 @@ final class ClientList {
                 && !(use.sharesOutput() && use.prefixes().stream().allMatch(this::mayGet));
         // A character has up to four bytes, and the rest of the row must also fit.
         String output = isHidden ? "" : ShortText.last(whole.output(), question.maxBytes() / 6);
-        Command command = new Command(whole.program(), whole.state(), whole.reason(), output, isHidden);
-        return new Client(
+        Command command = KeyResults.command(whole.program(), whole.state(), whole.reason(), output, isHidden);
+        return KeyResults.client(
                 watcher.name(),
                 watcher.key(),
                 true,

@@ -3,6 +3,7 @@ package dev.rumor.usage;
 import dev.rumor.api.JobWatch;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.security.Rights;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public record CommandUse(
 
     /// A member knows neither the client nor the rights of such a job.
     static CommandUse ofStoppedJob(JobWatch job) {
-        var command = new KeyUsage.Command(job.name(), KeyUsage.CommandState.FAILED, "the job has stopped", "", false);
+        var command = KeyResults.command(job.name(), KeyUsage.CommandState.FAILED, "the job has stopped", "", false);
         return new CommandUse(
                 "", job.prefixes(), Rights.ALL, false, false, command, Optional.of(KeyScope.all(job.prefixes())));
     }

@@ -1,8 +1,11 @@
 package dev.rumor.usage;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyUsage.Host;
 import dev.rumor.client.KeyUsage.HostState;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.Callback;
 import dev.rumor.keys.watch.ShownKeys;
@@ -85,7 +88,7 @@ public final class KeyUsers {
                     Topic.CLIENTS,
                     UsageCodec.encodeQuestion(question),
                     maxBytes,
-                    answers -> result.complete(new KeyUsage(key, isPrefix, hosts(answers))));
+                    answers -> result.complete(RESULTS.usage(key, isPrefix, hosts(answers))));
             return result;
         });
     }
@@ -99,7 +102,7 @@ public final class KeyUsers {
     private List<Host> hosts(Map<String, byte[]> answers) {
         Map<String, Host> hosts = new TreeMap<>();
         BiConsumer<String, HostState> addMissing =
-                (name, state) -> hosts.put(name, new Host(name, state, List.of(), false));
+                (name, state) -> hosts.put(name, KeyResults.host(name, state, List.of(), false));
         addMissing.accept(queries.self().name(), HostState.SILENT);
         queries.members().forEach(each -> addMissing.accept(each.member().name(), whyMissing(each)));
         answers.forEach((name, answer) -> UsageCodec.decodeHost(name, answer).ifPresent(host -> hosts.put(name, host)));

@@ -4,6 +4,7 @@ import dev.rumor.api.JobWatch;
 import dev.rumor.api.Principal;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.protocol.Event;
@@ -218,6 +219,6 @@ public final class LocalUsers {
         List<KeyUsage.Client> clients =
                 new ClientList(question, shown, table.now()).build(table.rows(), open, commands.get(), stopped());
         KeyUsage.HostState state = table.isComplete() ? KeyUsage.HostState.COMPLETE : KeyUsage.HostState.INCOMPLETE;
-        return new KeyUsage.Host("", state, clients, false);
+        return KeyResults.host("", state, clients, false);
     }
 }

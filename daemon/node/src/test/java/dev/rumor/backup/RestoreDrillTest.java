@@ -74,7 +74,7 @@ class RestoreDrillTest extends BackupNodes {
     private static void awaitSide(String side, Rumor... members) {
         await().until(() -> Stream.of(members)
                 .allMatch(each -> TestNodes.seesCompleteCluster(each, members.length)
-                        && each.health().synchronised()
+                        && each.status().health().synchronised()
                         && get(each, "side").equals(side)));
     }
 

@@ -57,7 +57,7 @@ class RestoredClusterTest extends BackupNodes {
     private static void awaitCluster(Rumor... members) {
         await().until(() -> Stream.of(members)
                 .allMatch(each -> TestNodes.seesCompleteCluster(each, members.length)
-                        && each.health().synchronised()));
+                        && each.status().health().synchronised()));
     }
 
     private static List<HistoryEntry> wholeHistory(Rumor node) {

@@ -7,7 +7,6 @@ import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptRequest;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.CatalogReply;
-import dev.rumor.proto.client.v2.DiagnosisReply;
 import dev.rumor.proto.client.v2.HistoryRequest;
 import dev.rumor.proto.client.v2.PurgeRequest;
 import dev.rumor.proto.client.v2.ReadRequest;
@@ -88,12 +87,8 @@ public final class ClientSide {
         return SchemaMessages.change(message, wait);
     }
 
-    public static MemberDiagnosis decode(DiagnosisReply reply) {
-        return DiagnosisMessages.fromProtobuf(reply);
-    }
-
     public static List<KeyUsage.Host> decode(UsageReply reply) {
-        return UsageMessages.hosts(reply);
+        return reply.getHostsList().stream().map(KeyUsage.Host::new).toList();
     }
 
     public static KeyBatch decode(WatchReply reply) {

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.RecordBatch;
 import dev.rumor.proto.client.v2.ReadReply;
-import dev.rumor.proto.client.v2.StatusReply;
-import dev.rumor.wire.mapping.HealthMapper;
 import dev.rumor.wire.mapping.ProtobufMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -65,46 +62,5 @@ class ProtobufMapperTest {
                         cursor -> assertThat(cursor).startsWith("rumor/n1~0k3f9x/000000000016/"),
                         cursor ->
                                 assertThat(cursor).startsWith("rumor/n1~0k3f9x/000000000016/n2~000007/000000000003/"));
-    }
-
-    @Test
-    void convertsMembers() {
-        List<Member> members =
-                List.of(new Member("n1", "active", "self", true, TIME, List.of("127.0.0.1:7400"), "0.1.0"));
-        assertThat(StatusMessages.fromProtobuf(ProtobufMapper.membersToProtobuf(members)))
-                .isEqualTo(members);
-    }
-
-    @Test
-    void convertsStatus() {
-        Status status = new Status(
-                "n1",
-                "default",
-                "n1~0k3f9x",
-                42,
-                4096,
-                List.of(new Status.Log("n1~0k3f9x", 1, 42, 40)),
-                3,
-                2,
-                new Status.Limits(1, 2, 3),
-                "0.1.0",
-                true);
-        assertThat(StatusMessages.fromProtobuf(ProtobufMapper.toProtobuf(status)))
-                .isEqualTo(status);
-    }
-
-    @Test
-    void healthIsUnchanged() {
-        Health health = new Health(
-                true,
-                Optional.of(Duration.ZERO),
-                Map.of("n2", Duration.ofSeconds(-60)),
-                Map.of("n3", Duration.ofHours(1)),
-                new Health.Keys(1, 2, 3, 4, 5, 6, "n2", "too small"));
-        StatusReply reply = StatusReply.newBuilder()
-                .setHealth(HealthMapper.toProtobuf(health))
-                .build();
-        assertThat(StatusMessages.health(reply)).contains(health);
-        assertThat(StatusMessages.health(StatusReply.getDefaultInstance())).isEmpty();
     }
 }

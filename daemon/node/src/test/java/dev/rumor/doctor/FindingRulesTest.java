@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.host.NodeState;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
@@ -65,8 +66,8 @@ class FindingRulesTest {
     void equalFindingsAboutDeletionsAppearOnce() {
         Map<String, List<Finding>> answers = new TreeMap<>();
         Map.of("a", "1 write", "b", "1 write", "c", "2 writes")
-                .forEach((name, text) ->
-                        answers.put(name, List.of(new Finding(Severity.WARNING, "late_write", name, text, ""))));
+                .forEach((name, text) -> answers.put(
+                        name, List.of(DiagnosisResults.finding(Severity.WARNING, "late_write", name, text, ""))));
         List<MemberStatus> members =
                 answers.keySet().stream().map(name -> present(name, "0.8.0")).toList();
 
@@ -98,8 +99,8 @@ class FindingRulesTest {
                         List.of())
                 .with(new Connectivity(links, List.of(), List.of()));
         List<Finding> aboutA = List.of(
-                new Finding(Severity.WARNING, "flapping", "a", "", ""),
-                new Finding(Severity.CRITICAL, "disk", "a", "only a can know this", ""));
+                DiagnosisResults.finding(Severity.WARNING, "flapping", "a", "", ""),
+                DiagnosisResults.finding(Severity.CRITICAL, "disk", "a", "only a can know this", ""));
 
         assertThat(findings(state, Map.of("a", List.of(), "b", aboutA, "c", aboutA)))
                 .containsExactly("duplicate b", "flapping a", "broken_link c");
@@ -135,7 +136,7 @@ class FindingRulesTest {
     void aRefusedCopyDoesNotAdviseToEvictTheOthers() {
         List<MemberStatus> members = List.of(
                 present("a", "0.8.0"), new MemberStatus(present("b", "0.8.0").member(), Reachability.ABSENT));
-        Finding refusal = new Finding(Severity.CRITICAL, "duplicate", "a", "", "");
+        Finding refusal = DiagnosisResults.finding(Severity.CRITICAL, "duplicate", "a", "", "");
 
         assertThat(findings(state(members, List.of()), Map.of("a", List.of(refusal))))
                 .containsExactly("duplicate a", "unknown b");

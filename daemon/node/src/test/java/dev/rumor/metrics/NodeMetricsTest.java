@@ -3,7 +3,7 @@ package dev.rumor.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.client.MemberFault;
+import dev.rumor.client.internal.ClusterResults;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
@@ -377,7 +377,7 @@ class NodeMetricsTest {
                 List.of("n2"),
                 Optional.empty(),
                 Optional.empty(),
-                List.of(new MemberFault("n1", "hanging", false, Optional.of(Duration.ofSeconds(42)))));
+                List.of(ClusterResults.fault("n1", "hanging", false, Optional.of(Duration.ofSeconds(42)))));
     }
 
     private static Status.MemberStatus member(String name, Reachability reachability) {

@@ -28,7 +28,7 @@ class AbsentOldMemberTest {
             nodes.start("n1", settings).ready().join().close();
             FullStop.ofRelease(software, directory);
             Rumor node = nodes.start("n1", settings).ready().join();
-            await().until(() -> node.health().absentFor().containsKey(FullStop.ABSENT));
+            await().until(() -> node.status().health().absentFor().containsKey(FullStop.ABSENT));
 
             node.write(List.of(KeyChange.set("k", new byte[1])), "a message", Wait.local())
                     .join();

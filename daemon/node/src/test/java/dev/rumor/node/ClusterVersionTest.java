@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Versions;
+import dev.rumor.client.internal.ClusterResults;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.protocol.Effect;
@@ -98,7 +99,7 @@ class ClusterVersionTest {
         await().until(() ->
                 labels(registry, "rumor.cluster.version.blocker", "member").equals(List.of("durable")));
         try (RumorClient client = RumorClient.connect(other.address(), TestTimeout.LIMIT)) {
-            assertThat(client.versions()).isEqualTo(new Versions(Version.TEXT, "0.7", List.of("durable")));
+            assertThat(client.versions()).isEqualTo(ClusterResults.versions(Version.TEXT, "0.7", List.of("durable")));
         }
         held.close();
         assertThat(nodeFile()).contains("format=7\n");
@@ -117,7 +118,7 @@ class ClusterVersionTest {
         Rumor other = nodes.start("other");
         String seed = TestNodes.address(other);
         Rumor held = startOnDisk(Map.of("seeds", seed, "max-cluster-version", "0.7", "tag", "zone=a"));
-        await().until(() -> other.versions().equals(new Versions(Version.TEXT, "0.7", List.of("durable"))));
+        await().until(() -> other.versions().equals(ClusterResults.versions(Version.TEXT, "0.7", List.of("durable"))));
         await().until(() ->
                 other.catalogMembers().stream().anyMatch(each -> each.tags().equals(Map.of("zone", "a"))));
         Rumor joined = nodes.start("joined", other);
@@ -146,7 +147,7 @@ class ClusterVersionTest {
         Rumor joined = startOnDisk(Map.of("seeds", TestNodes.address(held)));
 
         await().until(() -> held.get("large").isPresent());
-        assertThat(joined.versions()).isEqualTo(new Versions(Version.TEXT, "0.7", List.of("held")));
+        assertThat(joined.versions()).isEqualTo(ClusterResults.versions(Version.TEXT, "0.7", List.of("held")));
     }
 
     @Test
@@ -205,7 +206,7 @@ class ClusterVersionTest {
             try (Rumor second = nodes.start("second", Map.of("seeds", dead + "," + first.address()))) {
                 await().until(() -> Stream.of(first, second).allMatch(each -> TestNodes.seesCompleteCluster(each, 2)));
                 awaitVersion("0.7", first, second);
-                assertThat(first.awaitedSeeds()).isEmpty();
+                assertThat(first.status().awaitedSeeds()).isEmpty();
             }
             first.close();
             // After the first restart, no saved entry shows that the cluster was held back.

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Details;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class DoctorTest {
 
         await().untilAsserted(() -> {
             nodes.all().forEach(each -> each.broadcast("", new byte[1]));
-            assertThat(leaf.doctor()).isEqualTo(new DoctorReport(List.of(), 12, 12));
+            assertThat(leaf.doctor()).isEqualTo(DiagnosisResults.report(List.of(), 12, 12));
             assertThat(leaf.members()).anyMatch(each -> each.reachability().equals("indirect"));
         });
     }
@@ -62,7 +62,7 @@ class DoctorTest {
     void onlyTheMemberThatLimitsTheCapacityIsNamed() throws IOException {
         Rumor n1 = nodes.start("n1");
         nodes.start("n2", Map.of("seeds", TestNodes.address(n1), "key-capacity", "100KiB"));
-        await().until(() -> n1.health().keys().limitedBy().equals("n2"));
+        await().until(() -> n1.status().health().keys().limitedBy().equals("n2"));
 
         n1.set("large", new byte[90_000]).join();
 

@@ -12,6 +12,7 @@ import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.ClusterResults;
 import dev.rumor.state.entry.Limits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -53,7 +54,7 @@ class KeyCapacityTest {
     }
 
     private static Health.Keys keys(Rumor node) {
-        return node.health().keys();
+        return node.status().health().keys();
     }
 
     private static void set(Rumor node, String prefix, int count) {
@@ -114,7 +115,7 @@ class KeyCapacityTest {
         set(large, "k", 2);
         assertThatThrownBy(() -> set(large, "more", 1)).hasMessageContaining("the member small has a capacity");
         assertThat(keys(large))
-                .isEqualTo(new Health.Keys(2, 1_000_000, 2_000_804, 512 * MIB, 2_097_404, 3 * MIB, "small", ""));
+                .isEqualTo(ClusterResults.keys(2, 1_000_000, 2_000_804, 512 * MIB, 2_097_404, 3 * MIB, "small", ""));
         large.delete("k0").join();
         set(large, "more", 1);
     }
@@ -168,8 +169,8 @@ class KeyCapacityTest {
         nodes.start("small", small);
         List<Rumor> members = List.copyOf(nodes.all());
         await().until(() -> members.stream()
-                .allMatch(each ->
-                        TestNodes.seesCompleteCluster(each, 3) && each.health().synchronised()));
+                .allMatch(each -> TestNodes.seesCompleteCluster(each, 3)
+                        && each.status().health().synchronised()));
         set(members.getFirst(), "k", 3);
         await().until(() -> keys(members.getLast()).problem().contains("too small"));
         return members;
@@ -328,7 +329,7 @@ class KeyCapacityTest {
         logger.addAppender(lines);
         KeyLimitLog log = new KeyLimitLog(logger);
         for (int memory : new int[] {50, 85, 90, 300, 300, 75, 10}) {
-            log.check(new Health.Keys(1, 100, 1, 100, memory, 100, "n2", memory > 200 ? "too small" : ""));
+            log.check(ClusterResults.keys(1, 100, 1, 100, memory, 100, "n2", memory > 200 ? "too small" : ""));
         }
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)

@@ -77,7 +77,7 @@ class ReadFromNowTest {
                     () -> client.subscribe(ReadOptions.now()), ErrorCode.NOT_READY, "has no answer from " + address);
 
             Rumor seed = nodes.startDurable("seed", directory, "listen", address);
-            await().until(() -> node.health().synchronised());
+            await().until(() -> node.status().health().synchronised());
             try (Subscription reader = client.subscribe(ReadOptions.now())) {
                 send(seed, "cache.pages", "new");
                 assertThat(text(reader.next())).isEqualTo("new");
@@ -105,7 +105,7 @@ class ReadFromNowTest {
         Rumor seed = nodes.startDurable("seed", directory);
         String address = TestNodes.address(seed);
         Rumor first = nodes.startDurable("n1", directory, "seeds", address);
-        await().until(() -> first.health().synchronised());
+        await().until(() -> first.status().health().synchronised());
         first.close();
         send(seed, "news", "missed");
         seed.close();

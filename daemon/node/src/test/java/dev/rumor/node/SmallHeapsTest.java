@@ -96,7 +96,7 @@ class SmallHeapsTest {
     }
 
     private static Health.Keys keys(Rumor node) {
-        return node.health().keys();
+        return node.status().health().keys();
     }
 
     /// Writes batches of new keys until the node refuses one.

@@ -24,6 +24,7 @@ import dev.rumor.client.KeyUsage.HostState;
 import dev.rumor.client.KeyUsage.Kind;
 import dev.rumor.client.KeyUsage.Received;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -220,7 +221,7 @@ class KeyUsersTest {
 
         assertThat(clients("c/", "admin")).extracting(Client::kind).containsExactly(Kind.COMMAND);
         assertThat(command("c/a", "get c/"))
-                .isEqualTo(new Command("reload", CommandState.APPLIED, "exit code 1", "bad port", false));
+                .isEqualTo(KeyResults.command("reload", CommandState.APPLIED, "exit code 1", "bad port", false));
         assertThat(command("c/a", "get c/a").isOutputHidden()).isTrue();
     }
 
@@ -232,7 +233,7 @@ class KeyUsersTest {
 
         assertThat(command("h/", "admin").output()).hasSize(2_000).endsWith("password");
         assertThat(command("h/", "get *"))
-                .isEqualTo(new Command("reload", CommandState.FAILED, "exit code 1", "", true));
+                .isEqualTo(KeyResults.command("reload", CommandState.FAILED, "exit code 1", "", true));
     }
 
     @Test

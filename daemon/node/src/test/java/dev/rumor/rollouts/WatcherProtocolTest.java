@@ -105,7 +105,7 @@ class WatcherProtocolTest {
         start(Map.of("max-keys-bytes", "1MiB"));
         client.write(List.of(set("a", "old"), set("filler", "")), Wait.local());
         client.write(List.of(set("a", "new")), Wait.local());
-        Health.Keys keys = client.health().orElseThrow().keys();
+        Health.Keys keys = client.status().health().keys();
         client.set("filler", new byte[(int) (keys.maxBytes() - keys.bytes())]);
 
         client.revert(Revert.ofKey("a"));

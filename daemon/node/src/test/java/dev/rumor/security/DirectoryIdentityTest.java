@@ -182,7 +182,7 @@ class DirectoryIdentityTest extends SecuredNodes {
 
     private static void awaitRefused(Rumor node) {
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(node.health().keys().problem())
+                .untilAsserted(() -> assertThat(node.status().health().keys().problem())
                         .contains("rumor data new-identity", "rumor data take-over"));
         assertThatThrownBy(() -> node.get("key")).hasMessageContaining("is a duplicate");
         assertThatThrownBy(() -> node.set("key", DATA).join()).hasMessageContaining("is a duplicate");

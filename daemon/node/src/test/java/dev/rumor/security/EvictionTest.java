@@ -94,7 +94,7 @@ class EvictionTest extends GrantingNodes {
                 .anyMatch(each -> each.member().name().equals("n2")
                         && !each.member().details().has(Details.ADMINS)));
         AssembledNode.of(n2).close().join();
-        await().until(() -> n1.health().absentFor().containsKey("n2"));
+        await().until(() -> n1.status().health().absentFor().containsKey("n2"));
         return n1;
     }
 

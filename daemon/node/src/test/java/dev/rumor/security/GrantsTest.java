@@ -1,5 +1,6 @@
 package dev.rumor.security;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -11,7 +12,6 @@ import dev.rumor.access.StatementSet;
 import dev.rumor.backup.BackupFiles;
 import dev.rumor.client.AccessClient;
 import dev.rumor.client.AccessEntry;
-import dev.rumor.client.AccessResult;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -60,7 +60,7 @@ class GrantsTest extends GrantingNodes {
         client.broadcast("b", DATA);
         assertThatThrownBy(() -> client.broadcast("a", DATA)).hasMessageContaining("permission denied");
 
-        eventually(() -> admin.revoke("ci").equals(new AccessResult(2, Map.of(), false)));
+        eventually(() -> admin.revoke("ci").equals(RESULTS.accessResult(2, Map.of(), false)));
         awaitDrops(first, DropReason.CREDENTIALS_REVOKED, 1);
         assertThatThrownBy(client::status).isInstanceOf(RumorException.class);
         assertThat(accepts(second, grant(admin, "ci", "get *"))).isTrue();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.security.Token;
 import dev.rumor.node.Rumor;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ class SecuredDoctorTest extends SecuredNodes {
         Rumor n1 = startWithSecret("n1", "secret");
         startWithSecret("n2", copy.getFileName().toString());
         awaitCluster();
-        await().untilAsserted(() -> assertThat(n1.doctor()).isEqualTo(new DoctorReport(List.of(), 2, 2)));
+        await().untilAsserted(() -> assertThat(n1.doctor()).isEqualTo(DiagnosisResults.report(List.of(), 2, 2)));
 
         Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--"));
 

@@ -1,5 +1,6 @@
 package dev.rumor.services;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -69,17 +70,17 @@ class ServiceHeapTest {
         Rumor small = nodes.start("small", Map.of("seeds", seed, "key-capacity", "16KiB"))
                 .ready()
                 .join();
-        await().until(() -> large.health().keys().limitedBy().equals("small"));
+        await().until(() -> large.status().health().keys().limitedBy().equals("small"));
 
         assertThatThrownBy(() -> registerMany(large)).hasMessageContaining("the member small has a capacity");
         await().until(() -> small.instances("").size() == large.instances("").size());
         // An explicit capacity limits only the entries.
-        assertThat(small.health().keys().memory()).isGreaterThan(32 << 10);
+        assertThat(small.status().health().keys().memory()).isGreaterThan(32 << 10);
 
         registerMany(nodes.start("ignoring", Map.of("seeds", seed, "ignore-capacity-of", "small"))
                 .ready()
                 .join());
-        await().until(() -> small.health().keys().problem().contains("too small"));
+        await().until(() -> small.status().health().keys().problem().contains("too small"));
     }
 
     private static void registerMany(Rumor node) {
@@ -133,7 +134,7 @@ class ServiceHeapTest {
     }
 
     private static Registration instance(String id, int checks) {
-        CheckState state = new CheckState(id, id, "ttl", CheckStatus.PASSING, "", "", id);
+        CheckState state = RESULTS.check(id, id, "ttl", CheckStatus.PASSING, "", "", id);
         Registration.Check check = new Registration.Check(state, TTL.withId(id).withServiceId(id), false, false);
         return new Registration(ServiceDefinition.of(id, 80), false, Map.of(), Collections.nCopies(checks, check));
     }

@@ -200,9 +200,9 @@ class DiskProblemsTest {
                 .hasMessageContainingAll("the disk of this node is failing", "Input/output error");
         try (RumorClient client = connect(sick)) {
             assertThat(client.read("", 1)).hasSize(1);
-            assertThat(client.faults()).extracting(MemberFault::cause).containsExactly("disk failing");
+            assertThat(client.status().faults()).extracting(MemberFault::cause).containsExactly("disk failing");
             disk.freeSpace();
-            await().until(() -> canBroadcast(sick) && client.faults().isEmpty());
+            await().until(() -> canBroadcast(sick) && client.status().faults().isEmpty());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.rumor.consul.catalog;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
@@ -22,7 +24,7 @@ public record CheckRow(String node, CheckState state, String serviceName, List<S
             serfHealth(CheckStatus.PASSING, "Agent unreachable; this node is isolated and reports the last status");
 
     private static CheckState serfHealth(CheckStatus status, String output) {
-        return new CheckState("serfHealth", "Serf Health Status", "", status, "", output, "");
+        return RESULTS.check("serfHealth", "Serf Health Status", "", status, "", output, "");
     }
 
     static Stream<CheckRow> ofMember(CatalogMember member) {

@@ -1,5 +1,6 @@
 package dev.rumor.consul.definitions;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.ExternalNode.Check;
@@ -32,7 +33,7 @@ public final class StatedCheckJson {
         }
         String status = json.text("Status");
         int[] output = json.text("Output").codePoints().limit(MAX_OUTPUT).toArray();
-        CheckState state = new CheckState(
+        CheckState state = RESULTS.check(
                 json.text(json.text("CheckID").isEmpty() ? "Name" : "CheckID"),
                 json.text("Name"),
                 Check.KIND,

@@ -53,7 +53,7 @@ final class HealthEndpoint {
         if (node.status().origin().isEmpty()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node is starting");
         }
-        String problem = node.health().keys().problem();
+        String problem = node.status().health().keys().problem();
         if (!problem.isEmpty()) {
             throw new HttpError(ErrorCode.NOT_READY, problem);
         }
@@ -72,7 +72,7 @@ final class HealthEndpoint {
             throw new HttpError(ErrorCode.NOT_READY, Handshake.NOT_READY);
         }
         // A node with a disk fault cannot store what it has missed, and all disks of a fleet can fill up at once.
-        boolean hasDiskFault = node.faults().stream()
+        boolean hasDiskFault = node.status().faults().stream()
                 .anyMatch(each -> each.member().equals(node.status().name())
                         && !each.disk().isEmpty());
         if (isJoining && !isAlone && !hasDiskFault && !node.isCaughtUp()) {

@@ -1,8 +1,9 @@
 package dev.rumor.http.api;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.Catalog;
 import dev.rumor.api.Session;
-import dev.rumor.client.AccessEntry;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RecordId;
@@ -15,7 +16,6 @@ import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// The status of the node, its members, and the receipts of a record.
@@ -32,12 +32,7 @@ final class StatusEndpoint {
                 sessions.of(request).overview(),
                 node -> ApiResponse.encoding(
                         (long) node.status().logs().size() * BatchStream.EVENT_BYTES,
-                        () -> ApiResponse.json(JsonFormat.status(
-                                node.status(),
-                                node.versions(),
-                                Optional.of(node.health()),
-                                node.faults(),
-                                node.awaitedSeeds()))));
+                        () -> ApiResponse.json(JsonFormat.status(node.status(), node.versions()))));
     }
 
     ApiResponse members(ApiRequest request) {
@@ -52,8 +47,11 @@ final class StatusEndpoint {
                         session.overview(),
                         node -> ApiResponse.encoding(
                                 (long) node.members().size() * BatchStream.EVENT_BYTES,
-                                () -> ApiResponse.json(
-                                        JsonFormat.members(node.members(), node.versions(), catalog, node.faults())))));
+                                () -> ApiResponse.json(JsonFormat.members(
+                                        node.members(),
+                                        node.versions(),
+                                        catalog,
+                                        node.status().faults())))));
     }
 
     ApiResponse diagnosis(ApiRequest request) {
@@ -72,7 +70,7 @@ final class StatusEndpoint {
         return ApiResponse.after(
                 sessions.of(request)
                         .listAccess("")
-                        .thenApply(list -> AccessList.entries(list.rows(), AccessEntry::new)),
+                        .thenApply(list -> AccessList.entries(list.rows(), RESULTS::accessEntry)),
                 entries -> JsonArrays.response(entries, AccessJson::entry));
     }
 

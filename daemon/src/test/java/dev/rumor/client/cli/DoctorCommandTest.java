@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.FakeDaemon;
-import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
+import dev.rumor.client.internal.DiagnosisResults;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
 import dev.rumor.proto.client.v2.Failure;
-import dev.rumor.wire.mapping.DoctorMapper;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,11 +28,12 @@ class DoctorCommandTest {
     @ParameterizedTest
     @CsvSource({"WARNING, 1", "CRITICAL, 2", "UNKNOWN, 3"})
     void theExitCodeIsTheStatus(Severity severity, int code) {
-        DoctorReport report = new DoctorReport(List.of(new Finding(severity, "disk", "n2", "a\nb", "repair it")), 2, 2);
+        DoctorReport report = DiagnosisResults.report(
+                List.of(DiagnosisResults.finding(severity, "disk", "n2", "a\nb", "repair it")), 2, 2);
         daemon.on(
                 AskedCase.DOCTOR,
                 (request, client) ->
-                        client.reply(request, ClientReply.newBuilder().setDoctor(DoctorMapper.toProtobuf(report))));
+                        client.reply(request, ClientReply.newBuilder().setDoctor(Wrapping.message(report))));
         String text = "%1$s: 1 finding, 2 of 2 members answered\n%1$s  disk  n2  a\\nb; repair it\n";
 
         assertThat(Cli.run(daemon, "", "doctor")).isEqualTo(new Cli.Result(code, text.formatted(severity.label()), ""));

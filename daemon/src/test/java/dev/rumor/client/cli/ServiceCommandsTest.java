@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.CATALOG;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.SERVICE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,10 +41,10 @@ class ServiceCommandsTest {
     private static final ServiceInstance DOWN = instance("10.0.0.3", CheckStatus.CRITICAL);
 
     private static ServiceInstance instance(String address, CheckStatus status) {
-        CatalogMember member = new CatalogMember(
+        CatalogMember member = RESULTS.catalogMember(
                 "n1", FakeDaemon.ORIGIN, address, 7400, "0.3.0", Map.of(), false, List.of(), Instant.EPOCH);
         ServiceDefinition service = ServiceDefinition.of("web", 80).withTags(List.of(status.label()));
-        return new ServiceInstance(member, service, List.of(), status, Instant.EPOCH);
+        return RESULTS.instance(member, service, List.of(), status, Instant.EPOCH);
     }
 
     private static ClientReply.Builder part(boolean isComplete, ServiceInstance... instances) {

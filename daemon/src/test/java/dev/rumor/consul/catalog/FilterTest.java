@@ -1,10 +1,9 @@
 package dev.rumor.consul.catalog;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.client.CatalogMember;
-import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
@@ -26,11 +25,11 @@ class FilterTest {
     static final JsonShape<ServiceInstance> SHAPE =
             new CatalogShapes("dc1", new CatalogVersions(PortableNumbering.INSTANCE, 0), ExternalFields.NONE).health;
 
-    static final ServiceInstance WEB = new ServiceInstance(
-            new CatalogMember(
+    static final ServiceInstance WEB = RESULTS.instance(
+            RESULTS.catalogMember(
                     "n1", "n1~000001", "127.0.0.1", 1, "0.3.0", Map.of("zone", "a"), false, List.of(), Instant.EPOCH),
             ServiceDefinition.of("web", 80).withTags(List.of("v1", "é")).withMeta(Map.of("a-b", "c")),
-            List.of(new CheckState("alive", "alive", "ttl", CheckStatus.WARNING, "", "", "web")),
+            List.of(RESULTS.check("alive", "alive", "ttl", CheckStatus.WARNING, "", "", "web")),
             CheckStatus.WARNING,
             Instant.EPOCH);
 

@@ -104,8 +104,7 @@ class ServiceHeapIT {
     void registrationsAreRefusedBeforeTheyFillAHeap(Shape shape) throws IOException {
         DaemonProcess small = startSmall();
         DaemonProcess large = startLarge();
-        await().until(() -> ask(
-                        large, client -> client.health().orElseThrow().keys().limitedBy())
+        await().until(() -> ask(large, client -> client.status().health().keys().limitedBy())
                 .equals("small"));
 
         int own = send(small, MAX_REQUESTS, (client, k) -> client.register(shape.instance(k)));
@@ -279,8 +278,8 @@ class ServiceHeapIT {
     }
 
     private void awaitTooSmall(DaemonProcess daemon) {
-        until(() -> ask(daemon, client -> client.health().orElseThrow().keys().problem())
-                .contains("too small"));
+        until(() ->
+                ask(daemon, client -> client.status().health().keys().problem()).contains("too small"));
     }
 
     private void awaitLog(DaemonProcess daemon, String text) {

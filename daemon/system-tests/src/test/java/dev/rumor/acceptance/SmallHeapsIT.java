@@ -86,7 +86,7 @@ class SmallHeapsIT {
 
     private static Health.Keys keys(DaemonProcess daemon) {
         try (RumorClient client = daemon.client()) {
-            return client.health().orElseThrow().keys();
+            return client.status().health().keys();
         }
     }
 

@@ -45,8 +45,8 @@ class FullStopUpgradeTest extends SampleCluster {
     @ValueSource(strings = {"format-1", "format-2", "format-4", "held-0.7"})
     void theVersionRisesWhenTheMemberIsEvicted(String archive) throws Exception {
         Rumor node = startTwoMembers(archive);
-        await().until(() ->
-                nodes.all().stream().allMatch(each -> each.health().absentFor().containsKey("n3")));
+        await().until(() -> nodes.all().stream()
+                .allMatch(each -> each.status().health().absentFor().containsKey("n3")));
 
         succeed(node, "evict", "n3", "--yes");
 

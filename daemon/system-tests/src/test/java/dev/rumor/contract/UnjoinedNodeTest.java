@@ -131,10 +131,10 @@ class UnjoinedNodeTest {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String dead = "127.0.0.1:" + silent.getLocalPort();
             DaemonNode node = start("n2", "seeds", address(start("n1", "seeds", dead)) + "," + dead);
-            await().until(() -> node.rumor().awaitedSeeds().equals(List.of(dead)));
+            await().until(() -> node.rumor().status().awaitedSeeds().equals(List.of(dead)));
 
             try (RumorClient client = RumorClient.connect(node.rumor().address(), TestTimeout.LIMIT)) {
-                assertThat(client.awaitedSeeds()).containsExactly(dead);
+                assertThat(client.status().awaitedSeeds()).containsExactly(dead);
             }
             assertThat(get(node, "/v1/status").body()).contains("\"awaited_seeds\":[\"" + dead + "\"]");
             assertThat(get(node, "/v1/doctor").body()).contains("no answer from " + dead, "--first");

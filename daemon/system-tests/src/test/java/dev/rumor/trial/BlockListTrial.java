@@ -104,10 +104,9 @@ final class BlockListTrial implements Callable<Integer> {
                 RumorClient.connect(daemon.address(), new ConnectOptions(LIMIT, Credentials.token(files.token())))) {
             await("all keys")
                     .atMost(LIMIT)
-                    .until(() -> client.health()
-                            .filter(health ->
-                                    health.synchronised() && health.keys().count() >= keys)
-                            .isPresent());
+                    .until(
+                            () -> client.status().health(),
+                            health -> health.synchronised() && health.keys().count() >= keys);
         }
         rows.put(step + ": s", (System.nanoTime() - start) / 1e9);
         Thread.sleep(Duration.ofSeconds(restSeconds));

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
@@ -129,7 +128,7 @@ public final class DeleteCommand implements Callable<Integer> {
             }
         });
         stdio.out().flush();
-        if (client.health().flatMap(Health::outOfContact).isPresent()) {
+        if (client.status().health().outOfContact().isPresent()) {
             stdio.printError("the node is out of contact, so other nodes can have more keys with this prefix");
         }
         if (keys.isEmpty()) {

@@ -10,6 +10,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.json.DoctorJson;
 import dev.rumor.client.text.Quantity;
 import java.util.List;
@@ -93,15 +94,15 @@ final class DoctorCommand implements Callable<Integer> {
             List<Finding> kept = all.findings().stream()
                     .filter(each -> !ignoredKinds.contains(each.kind()))
                     .toList();
-            return new DoctorReport(kept, all.members(), all.answered());
+            return DiagnosisResults.report(kept, all.members(), all.answered());
         } catch (RumorException failed) {
-            Finding finding = new Finding(
+            Finding finding = DiagnosisResults.finding(
                     Severity.UNKNOWN,
                     "unknown",
                     "",
                     String.valueOf(failed.getMessage()),
                     "check this daemon, or ask another one with --node");
-            return new DoctorReport(List.of(finding), 0, 0);
+            return DiagnosisResults.report(List.of(finding), 0, 0);
         }
     }
 

@@ -146,9 +146,7 @@ public final class EvictCommand implements Callable<Integer> {
     }
 
     private List<String> absentMembers(RumorClient client) {
-        Health health = client.health()
-                .orElseThrow(() -> RumorException.of(
-                        ErrorCode.NEEDS_UPGRADE, "--absent-for needs a daemon of release 0.3; evict members by name"));
+        Health health = client.status().health();
         return health.absentFor().entrySet().stream()
                 .filter(each -> each.getValue().compareTo(absentFor) >= 0)
                 .map(Map.Entry::getKey)

@@ -4,7 +4,6 @@ import dev.rumor.client.Health;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Stdio;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// Passes the current values below a prefix to an [ImportPlan].
@@ -15,14 +14,13 @@ import org.jspecify.annotations.NullMarked;
 record ImportComparison(String prefix, boolean isRequired, boolean prune, boolean force) {
 
     void compare(ImportPlan plan, RumorClient client, Stdio stdio) {
-        Optional<Health> health = client.health();
-        boolean isSynchronised = health.map(Health::synchronised).orElse(true);
+        Health health = client.status().health();
+        boolean isSynchronised = health.synchronised();
         if (!isSynchronised && !isRequired) {
             stdio.printError("the node is not ready, so unchanged keys are written too");
             return;
         }
-        boolean isOutdated =
-                isSynchronised && health.flatMap(Health::outOfContact).isPresent();
+        boolean isOutdated = isSynchronised && health.outOfContact().isPresent();
         if (isOutdated && prune && !force) {
             throw RumorException.failed("--prune needs current keys, but the node is out of contact with its "
                     + "cluster: use another node, or add --force");

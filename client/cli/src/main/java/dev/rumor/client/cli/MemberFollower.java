@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -75,9 +74,9 @@ final class MemberFollower {
     /// A daemon that has lost its data knows no other member yet, but these have not left.
     private void awaitCluster(RumorClient client) throws InterruptedException {
         for (int intervals = 0; isDisconnected; intervals++) {
-            Optional<Health> health = client.health();
-            boolean isAlone = health.flatMap(Health::outOfContact).isPresent();
-            if (health.map(Health::synchronised).orElse(true) && (!isAlone || intervals >= INTERVALS_TO_CONNECT)) {
+            Health health = client.status().health();
+            boolean isAlone = health.outOfContact().isPresent();
+            if (health.synchronised() && (!isAlone || intervals >= INTERVALS_TO_CONNECT)) {
                 isDisconnected = false;
                 stdio.printError("continuing");
             } else {

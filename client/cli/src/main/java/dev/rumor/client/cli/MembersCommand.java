@@ -3,7 +3,6 @@ package dev.rumor.client.cli;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.CatalogMember;
-import dev.rumor.client.Health;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.MemberFault;
@@ -117,7 +116,7 @@ public final class MembersCommand implements Callable<Integer> {
             members = client.members();
             versions = client.versions();
             catalog = catalog(client);
-            faults = client.faults();
+            faults = client.status().faults();
         }
         if (json) {
             stdio.out().println(JsonFormat.members(members, versions, catalog, faults));
@@ -130,7 +129,7 @@ public final class MembersCommand implements Callable<Integer> {
     /// The list of members must also work on a node that has no catalogue.
     private List<CatalogMember> catalog(RumorClient client) {
         try {
-            return client.health().filter(Health::synchronised).isPresent() ? client.catalogMembers() : List.of();
+            return client.status().health().synchronised() ? client.catalogMembers() : List.of();
         } catch (RumorException e) {
             stdio.printError("the tags of the members are unknown: " + e.getMessage());
             return List.of();

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.Health;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
@@ -160,7 +159,7 @@ final class RevertCommand implements Callable<Integer> {
     }
 
     private void warn(RumorClient client, RevertPlan plan, RevertReport.Skipped skipped) {
-        if (client.health().flatMap(Health::outOfContact).isPresent()) {
+        if (client.status().health().outOfContact().isPresent()) {
             stdio.printError("the node is out of contact, so other nodes can have newer writes");
         }
         if (!plan.isAtomic()) {

@@ -166,18 +166,16 @@ public final class StatusCommand implements Callable<Integer> {
     private void printStatus(RumorClient client) {
         Status status = client.status();
         Versions versions = client.versions();
-        Optional<Health> health = client.health();
-        List<MemberFault> faults = client.faults();
-        List<String> seeds = health.map(Health::synchronised).orElse(true) ? List.of() : client.awaitedSeeds();
         if (json) {
-            stdio.out().println(JsonFormat.status(status, versions, health, faults, seeds));
+            stdio.out().println(JsonFormat.status(status, versions));
         } else {
-            printText(status, versions, health, faults, seeds);
+            printText(status, versions);
         }
     }
 
-    private void printText(
-            Status status, Versions versions, Optional<Health> health, List<MemberFault> faults, List<String> seeds) {
+    private void printText(Status status, Versions versions) {
+        Health health = status.health();
+        List<MemberFault> faults = status.faults();
         Status.Limits limits = status.limits();
         Table table = new Table()
                 .row("name", status.name())
@@ -194,16 +192,15 @@ public final class StatusCommand implements Callable<Integer> {
                         "payload " + Quantity.bytes(limits.maxPayload()) + ", log "
                                 + Quantity.bytes(limits.retainBytes()) + " (" + Quantity.bytes(limits.retainHard())
                                 + " while members lack records)");
-        if (!seeds.isEmpty()) {
-            table.row("seeds", "no answer from " + String.join(", ", seeds));
+        if (!health.synchronised() && !status.awaitedSeeds().isEmpty()) {
+            table.row("seeds", "no answer from " + String.join(", ", status.awaitedSeeds()));
         }
-        health.ifPresent(each -> {
-            addContact(table, each);
-            if (each.isIsolated(status.members())) {
-                table.row("isolated", "at least half of the members are absent: services keep their last instances");
-            }
-            addKeys(table, each.keys());
-        });
+
+        addContact(table, health);
+        if (health.isIsolated(status.members())) {
+            table.row("isolated", "at least half of the members are absent: services keep their last instances");
+        }
+        addKeys(table, health.keys());
         faults.stream()
                 .sorted(Comparator.comparing(each -> !each.member().equals(status.name())))
                 .limit(MAX_NAMED)

@@ -24,7 +24,6 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// The JSON format of the public value types. The commands and the HTTP interface use the same format.
 public final class JsonFormat {
@@ -167,12 +166,7 @@ public final class JsonFormat {
                 .put("missing", receipts.missing());
     }
 
-    public static JsonObject status(
-            Status status,
-            Versions versions,
-            Optional<Health> health,
-            List<MemberFault> faults,
-            List<String> awaitedSeeds) {
+    public static JsonObject status(Status status, Versions versions) {
         JsonObject json = new JsonObject()
                 .put("name", status.name())
                 .put("cluster", status.cluster())
@@ -187,12 +181,14 @@ public final class JsonFormat {
                 .put("ephemeral", status.ephemeral())
                 .put("cluster_version", versions.cluster())
                 .put("held_back_by", versions.heldBackBy());
-        health.ifPresent(each -> addHealth(json.put("isolated", each.isIsolated(status.members())), each));
+        Health health = status.health();
+        addHealth(json.put("isolated", health.isIsolated(status.members())), health);
+        List<MemberFault> faults = status.faults();
         if (!faults.isEmpty()) {
             json.put("faults", faults.stream().map(JsonFormat::fault).toList());
         }
-        if (!awaitedSeeds.isEmpty()) {
-            json.put("awaited_seeds", awaitedSeeds);
+        if (!status.awaitedSeeds().isEmpty()) {
+            json.put("awaited_seeds", status.awaitedSeeds());
         }
         return json;
     }

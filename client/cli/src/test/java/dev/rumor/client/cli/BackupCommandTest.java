@@ -8,6 +8,7 @@ import dev.rumor.client.BackupSummary;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.shared.BackupContent;
 import dev.rumor.proto.client.v2.BackupEnd;
 import dev.rumor.proto.client.v2.BackupReply;
@@ -121,7 +122,7 @@ class BackupCommandTest {
         public BackupSummary read(Path file, Consumer<Value> values, Steps steps) {
             values.accept(new Value("a", "1".getBytes(UTF_8), 0, Optional.empty(), false));
             values.accept(new Value("a/expired", new byte[0], 0, Optional.of(Instant.EPOCH), false));
-            return new BackupSummary("n1", Instant.EPOCH, 2, 0, 0, 0, "", Optional.empty());
+            return KeyResults.backup("n1", Instant.EPOCH, 2, 0, 0, 0, "", Optional.empty());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.STATUS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.WATCH;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.WRITE;
@@ -158,7 +159,7 @@ public final class FakeKeys {
     /// Equal values have the same id.
     public static KeyValue value(String key, String text) {
         byte[] bytes = text == null ? null : text.getBytes(UTF_8);
-        return new KeyValue(
+        return RESULTS.value(
                 key,
                 bytes,
                 new RecordId(FakeDaemon.ORIGIN, 1 + Math.abs(Arrays.hashCode(bytes))),

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
@@ -95,7 +96,7 @@ class KeyCommandsTest {
     }
 
     private static KeyValue value(String node, String text) {
-        return new KeyValue(
+        return RESULTS.value(
                 "flags/a",
                 text == null ? null : text.getBytes(StandardCharsets.UTF_8),
                 new RecordId(node + "~00000a", 1),

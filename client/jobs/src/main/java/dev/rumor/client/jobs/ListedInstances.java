@@ -1,5 +1,7 @@
 package dev.rumor.client.jobs;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceInstance;
 import java.util.HashMap;
@@ -40,8 +42,7 @@ final class ListedInstances {
     }
 
     private static ServiceInstance asPassing(ServiceInstance each) {
-        return new ServiceInstance(
-                each.member(), each.definition(), each.checks(), CheckStatus.PASSING, each.written());
+        return RESULTS.instance(each.member(), each.definition(), each.checks(), CheckStatus.PASSING, each.written());
     }
 
     /// Call this regularly, because a turn can end without a change of the catalogue.

@@ -1,5 +1,6 @@
 package dev.rumor.client.jobs;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.JobReport;
@@ -32,7 +33,7 @@ class JobResultsTest {
             RecordId id = new RecordId("n1~k3f9x2", number);
             values.put(
                     key,
-                    new KeyValue(
+                    RESULTS.value(
                             key,
                             new byte[0],
                             id,

@@ -1,5 +1,7 @@
 package dev.rumor.client.jobs;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -64,7 +66,7 @@ abstract class JobScenario {
     void write(String key, String value, KeyAttributes attributes) {
         writes++;
         byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
-        builder.handle(new KeyEvent.Changed(new KeyValue(
+        builder.handle(new KeyEvent.Changed(RESULTS.value(
                 key,
                 bytes,
                 new RecordId("n1~k3f9x2", writes),

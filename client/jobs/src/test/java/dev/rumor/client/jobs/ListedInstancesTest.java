@@ -1,5 +1,6 @@
 package dev.rumor.client.jobs;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.CatalogMember;
@@ -21,10 +22,9 @@ class ListedInstancesTest {
     private final ListedInstances instances = new ListedInstances(() -> restarting, all -> listed = all);
 
     private static ServiceInstance instance(String id, int port, CheckStatus status) {
-        CatalogMember member =
-                new CatalogMember("n1", "n1~k3f9x2", "10.0.0.1", 7400, "", Map.of(), false, List.of(), Instant.EPOCH);
-        return new ServiceInstance(
-                member, ServiceDefinition.of("web", port).withId(id), List.of(), status, Instant.EPOCH);
+        CatalogMember member = RESULTS.catalogMember(
+                "n1", "n1~k3f9x2", "10.0.0.1", 7400, "", Map.of(), false, List.of(), Instant.EPOCH);
+        return RESULTS.instance(member, ServiceDefinition.of("web", port).withId(id), List.of(), status, Instant.EPOCH);
     }
 
     private Map<String, Instance> update(ServiceInstance... all) {

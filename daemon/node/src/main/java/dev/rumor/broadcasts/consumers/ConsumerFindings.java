@@ -5,6 +5,7 @@ import dev.rumor.broadcasts.consumers.ConsumerNotes.Dismissed;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.client.text.Quantity;
@@ -110,7 +111,7 @@ public final class ConsumerFindings {
     }
 
     private Finding finding(String name, String problem, String remedy) {
-        return new Finding(
+        return DiagnosisResults.finding(
                 Finding.Severity.WARNING, "consumer", context.self(), "the consumer '" + name + "' " + problem, remedy);
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.keys.history;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
@@ -10,7 +11,6 @@ import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
-import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
@@ -93,7 +93,7 @@ public final class HistoryPager {
             last = each.getKey();
             entries.add(entry(last.key(), found));
         }
-        return new HistoryPage(
+        return RESULTS.historyPage(
                 entries,
                 entries.size() < newest.size() ? last.encode() : "",
                 begins == 0 || Instant.ofEpochMilli(begins).isBefore(filter.since())
@@ -144,8 +144,8 @@ public final class HistoryPager {
                 .filter(each -> each != Lifetime.NEVER)
                 .map(Instant::ofEpochMilli);
         byte[] bytes = write.hasValue() ? write.value().read() : null;
-        return new HistoryEntry(
-                new KeyValue(
+        return RESULTS.historyEntry(
+                RESULTS.value(
                         key,
                         bytes,
                         id(write),

@@ -1,5 +1,6 @@
 package dev.rumor.keys.history;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
@@ -13,6 +14,7 @@ import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.client.wire.Sha256;
@@ -73,7 +75,7 @@ public final class RevertPlanner {
             RevertPlan plan, RevertReport.Skipped skipped, List<Part> parts, Optional<RecordId> presence) {
 
         public RevertReport report(Optional<Acknowledgement> written) {
-            return new RevertReport(plan, skipped, written);
+            return RESULTS.revertReport(plan, skipped, written);
         }
     }
 
@@ -130,7 +132,7 @@ public final class RevertPlanner {
                 skipOrRefuse(key, String.valueOf(wrong.getMessage()));
             }
             if (++count % KEYS_PER_REPORT == 0) {
-                progress.accept(new RevertProgress(false, KEYS_PER_REPORT, unreportedBytes));
+                progress.accept(KeyResults.progress(false, KEYS_PER_REPORT, unreportedBytes));
                 unreportedBytes = 0;
             }
         }
@@ -139,14 +141,14 @@ public final class RevertPlanner {
             throw unknown(
                     tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon()) + SKIP_ADVICE);
         }
-        RevertReport.Skipped left = new RevertReport.Skipped(skippedKeys, skipped, lacksNames);
+        RevertReport.Skipped left = RESULTS.skipped(skippedKeys, skipped, lacksNames);
         if (!left.isEmpty() && skipped == count) {
             throw unknown("this node knows the state of none of these keys at that time;"
                     + " use a later time for --to, or another --node");
         }
         digest.update((lacksNames ? "unnamed\n" : "").getBytes(UTF_8));
         String id = HexFormat.of().formatHex(digest.digest(), 0, 12);
-        return new Planned(new RevertPlan(id, steps, changes, deletions, parts.size()), left, parts, presence);
+        return new Planned(KeyResults.plan(id, steps, changes, deletions, parts.size()), left, parts, presence);
     }
 
     /// The id of the plan depends only on the name of a skipped key, so further writes of a busy key do not change it.
@@ -255,8 +257,7 @@ public final class RevertPlanner {
         }
         presence = isPresence ? target.map(HistoryPager::id) : presence;
         KeyChange change = target.isPresent() ? change(key.key(), target.get()) : KeyChange.delete(key.key());
-        RevertPlan.Step step =
-                new RevertPlan.Step(key.key(), current.map(HistoryPager::id), target.map(HistoryPager::id));
+        RevertPlan.Step step = KeyResults.step(key.key(), current.map(HistoryPager::id), target.map(HistoryPager::id));
         Part part = partFor(key, target.map(each -> each.value().length()).orElse(0));
         part.changes().add(step.current().map(change::ifMatch).orElseGet(change::ifAbsent));
         target.filter(each -> each.flags() != 0)

@@ -1,5 +1,6 @@
 package dev.rumor.keys.schema;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
@@ -7,6 +8,7 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Utf8;
@@ -177,10 +179,10 @@ public final class ValueRule {
                         CpuBudget.call(CpuBudget.LIMIT, () -> findProblem(entry.key(), entry.value()));
                 if (problem.isPresent() && invalid++ < MAX_VIOLATIONS && characters < MAX_REPORT_CHARACTERS) {
                     characters += entry.key().length() + problem.get().length();
-                    violations.add(new SchemaReport.Violation(entry.key(), problem.get()));
+                    violations.add(KeyResults.violation(entry.key(), problem.get()));
                 }
             }
         }
-        return new SchemaReport(stored, checked, matching - checked, invalid, violations);
+        return RESULTS.schemaReport(stored, checked, matching - checked, invalid, violations);
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.keys.watch;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.protocol.log.Origin;
@@ -56,7 +58,7 @@ public record ShownKeys(Snapshot stable, StagedKeys staged) {
     KeyValue changeAfter(KeyValue last) {
         return Optional.ofNullable(staged.find(last.key()))
                 .or(() -> get(last.key()))
-                .orElseGet(() -> new KeyValue(
+                .orElseGet(() -> RESULTS.value(
                         last.key(), null, last.id(), last.time(), Optional.empty(), false, KeyAttributes.NONE));
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.services.catalog;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.Address;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.protocol.Status;
@@ -135,7 +137,7 @@ final class CatalogMembers {
         Stored entry = entries.getOrDefault(
                 member.name(), new Stored(Registration.PLAIN_MEMBER, Instant.ofEpochMilli(member.joinedMillis())));
         Address address = address(member);
-        return new CatalogMember(
+        return RESULTS.catalogMember(
                 member.name(),
                 member.origin().toString(),
                 address.host(),

@@ -1,5 +1,7 @@
 package dev.rumor.services.catalog;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.ExternalNode.Check;
 import dev.rumor.client.CatalogMember;
@@ -94,7 +96,7 @@ record ExternalHost(String key, SortedTree<String, Stored> entries) {
     CatalogMember describe() {
         List<Stored> checks = checksOf("");
         ExternalNode node = node();
-        return new CatalogMember(
+        return RESULTS.catalogMember(
                 node.name(),
                 "",
                 node.address(),

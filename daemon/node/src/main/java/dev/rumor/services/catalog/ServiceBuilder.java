@@ -1,5 +1,7 @@
 package dev.rumor.services.catalog;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
@@ -56,7 +58,7 @@ final class ServiceBuilder {
             if (owner.isAbsent() && !(ignoresAbsence && status == CheckStatus.PASSING)) {
                 status = CheckStatus.CRITICAL;
             }
-            return new ServiceInstance(owner, definition, current, status, written);
+            return RESULTS.instance(owner, definition, current, status, written);
         }
 
         private static CheckStatus worst(List<CheckState> states) {

@@ -1,5 +1,7 @@
 package dev.rumor.services.registry;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.protocol.health.HealthNotice;
@@ -72,7 +74,7 @@ public final class NoticeItems {
     }
 
     public static CheckState drainingState(String id, String reason) {
-        return new CheckState(
+        return RESULTS.check(
                 CheckState.DRAINING_PREFIX + id,
                 "Draining",
                 CheckState.MAINTENANCE,
@@ -124,7 +126,7 @@ public final class NoticeItems {
         };
         return status == stored.status() && item.text().isEmpty()
                 ? stored
-                : new CheckState(
+                : RESULTS.check(
                         stored.id(),
                         stored.name(),
                         stored.kind(),

@@ -1,5 +1,7 @@
 package dev.rumor.services.registry;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.api.ChangeLog;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Services.OtherChecks;
@@ -112,7 +114,7 @@ public record RegistrationEditor(Registrations draft, Rights rights, TargetPolic
         }
         policy.verify(check);
         Optional<CheckState> known = previous.flatMap(each -> each.check(id)).map(Check::state);
-        CheckState state = new CheckState(
+        CheckState state = RESULTS.check(
                 id,
                 check.name(),
                 check.kind().label(),
@@ -162,7 +164,7 @@ public record RegistrationEditor(Registrations draft, Rights rights, TargetPolic
     }
 
     static CheckState maintenanceState(String id, String reason) {
-        return new CheckState(
+        return RESULTS.check(
                 id.isEmpty() ? MEMBER_MAINTENANCE : SERVICE_MAINTENANCE + id,
                 id.isEmpty() ? "Node Maintenance Mode" : "Service Maintenance Mode",
                 CheckState.MAINTENANCE,

@@ -15,6 +15,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.Release;
 import dev.rumor.client.wire.RequestLimits;
@@ -294,7 +295,7 @@ public final class ClientCodec {
             case Reply.History history -> message.setGet(values(history.writes()));
             case Reply.Reverted reverted ->
                 message.setRevert(HistoryMapper.toProtobuf(reverted.result(), reverted.waitFor()));
-            case Reply.RevertProgress progress -> message.setRevertProgress(HistoryMapper.toProtobuf(progress.step()));
+            case Reply.RevertProgress progress -> message.setRevertProgress(Wrapping.message(progress.step()));
             case Reply.Keys keys -> {
                 message.setWatch(ProtobufMapper.toProtobuf(keys.batch()));
                 keys.outOfContact().ifPresent(time -> message.getWatchBuilder().setOutOfContactMs(time.toMillis()));
@@ -320,7 +321,7 @@ public final class ClientCodec {
                         .setReached(handling.isHandled())
                         .setHandling(ConsumerMapper.resultsToProtobuf(handling.consumers()));
             case Reply.Versions versions ->
-                message.setVersions(ProtobufMapper.toProtobuf(versions.versions()))
+                message.setVersions(Wrapping.message(versions.versions()))
                         .getVersionsBuilder()
                         .setSignsRecords(versions.signsRecords())
                         .getHostBuilder()

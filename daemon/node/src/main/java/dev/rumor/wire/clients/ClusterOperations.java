@@ -4,22 +4,19 @@ import dev.rumor.api.Session;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.DiagnosisRequest;
 import dev.rumor.proto.client.v2.DoctorRequest;
 import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
-import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.frame.MalformedException;
-import dev.rumor.wire.mapping.DiagnosisMapper;
-import dev.rumor.wire.mapping.DoctorMapper;
-import dev.rumor.wire.mapping.HealthMapper;
 import dev.rumor.wire.mapping.ProtobufMapper;
 import dev.rumor.wire.records.OriginCodec;
 import java.time.Duration;
@@ -46,7 +43,7 @@ final class ClusterOperations {
             ClientRequest::hasMembers,
             ClientRequest::getMembers,
             (caller, _) -> caller.session().overview(),
-            (reply, _, overview) -> reply.setMembers(ProtobufMapper.membersToProtobuf(overview.members())));
+            (reply, _, overview) -> reply.getMembersBuilder().addAllMembers(Wrapping.messages(overview.members())));
 
     static final ClientOperation<StatusRequest, Session.Overview> STATUS = new ClientOperation<>(
             "status",
@@ -56,7 +53,7 @@ final class ClusterOperations {
             ClientRequest::hasStatus,
             ClientRequest::getStatus,
             (caller, _) -> caller.session().overview(),
-            (reply, _, overview) -> reply.setStatus(status(overview)));
+            (reply, _, overview) -> reply.setStatus(Wrapping.message(overview.status())));
 
     static final ClientOperation<DiagnosisRequest, Session.Diagnosed> DIAGNOSIS = new ClientOperation<>(
             "diagnosis",
@@ -66,7 +63,7 @@ final class ClusterOperations {
             ClientRequest::hasDiagnosis,
             ClientRequest::getDiagnosis,
             (caller, request) -> caller.session().diagnose(request.getName()),
-            (reply, _, result) -> reply.setDiagnosis(DiagnosisMapper.toProtobuf(result.diagnosis()).toBuilder()
+            (reply, _, result) -> reply.setDiagnosis(Wrapping.message(result.diagnosis()).toBuilder()
                     .setKey(result.key().orElse(""))));
 
     static final ClientOperation<DoctorRequest, DoctorReport> DOCTOR = new ClientOperation<>(
@@ -77,7 +74,7 @@ final class ClusterOperations {
             ClientRequest::hasDoctor,
             ClientRequest::getDoctor,
             (caller, _) -> caller.session().doctor(),
-            (reply, _, report) -> reply.setDoctor(DoctorMapper.toProtobuf(report)));
+            (reply, _, report) -> reply.setDoctor(Wrapping.message(report)));
 
     static final ClientOperation<RecordId, Receipts> RECEIPTS = new ClientOperation<>(
             "receipts",
@@ -115,14 +112,6 @@ final class ClusterOperations {
     static final List<ClientOperation<?, ?>> ALL = List.of(MEMBERS, STATUS, DIAGNOSIS, DOCTOR, RECEIPTS, LEAVE, EVICT);
 
     private ClusterOperations() {}
-
-    private static StatusReply.Builder status(Session.Overview overview) {
-        return ProtobufMapper.toProtobuf(overview.status()).toBuilder()
-                .setHealth(HealthMapper.toProtobuf(overview.health()))
-                .addAllFaults(
-                        overview.faults().stream().map(HealthMapper::toProtobuf).toList())
-                .addAllAwaitedSeeds(overview.awaitedSeeds());
-    }
 
     private static RecordId record(ReceiptsRequest request) {
         long number = request.getNumber();

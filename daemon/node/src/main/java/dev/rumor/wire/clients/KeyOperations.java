@@ -8,6 +8,7 @@ import dev.rumor.client.KeyUsage;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ForgetRequest;
 import dev.rumor.proto.client.v2.SchemaReply;
@@ -18,7 +19,6 @@ import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.mapping.HistoryMapper;
 import dev.rumor.wire.mapping.ProtobufMapper;
 import dev.rumor.wire.mapping.SchemaMapper;
-import dev.rumor.wire.mapping.UsageMapper;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -52,7 +52,7 @@ final class KeyOperations {
             ClientRequest::hasUsage,
             ClientRequest::getUsage,
             (caller, request) -> caller.session().usage(request.getKey(), request.getPrefix()),
-            (reply, _, usage) -> reply.setUsage(UsageMapper.toProtobuf(usage)));
+            (reply, _, usage) -> reply.getUsageBuilder().addAllHosts(Wrapping.messages(usage.hosts())));
 
     static final ClientOperation<ForgetRequest, List<String>> FORGET = new ClientOperation<>(
             "forget",

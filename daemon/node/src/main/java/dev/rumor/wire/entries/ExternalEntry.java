@@ -1,5 +1,7 @@
 package dev.rumor.wire.entries;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import com.google.protobuf.ByteString;
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.ExternalNode.Check;
@@ -89,7 +91,7 @@ public record ExternalEntry(
 
     private static Check decode(StatedCheck check) {
         int index = check.getStatus() - 1;
-        CheckState state = new CheckState(
+        CheckState state = RESULTS.check(
                 check.getId(),
                 check.getName(),
                 Check.KIND,

@@ -1,5 +1,7 @@
 package dev.rumor.wire.entries;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
@@ -34,7 +36,7 @@ public record Registration(
 
         public Check withResult(CheckStatus status, String output) {
             CheckState changed =
-                    new CheckState(id(), state.name(), state.kind(), status, state.notes(), output, state.serviceId());
+                    RESULTS.check(id(), state.name(), state.kind(), status, state.notes(), output, state.serviceId());
             return new Check(changed, definition, isSeparate, isFromFile);
         }
     }

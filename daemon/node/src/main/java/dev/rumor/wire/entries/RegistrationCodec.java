@@ -1,5 +1,7 @@
 package dev.rumor.wire.entries;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.CheckDefinition;
@@ -156,7 +158,7 @@ public final class RegistrationCodec {
     }
 
     private static CheckState state(CheckEntry check, String serviceId) {
-        return new CheckState(
+        return RESULTS.check(
                 check.getId(),
                 check.getName(),
                 check.getKind(),

@@ -6,14 +6,12 @@ import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
-import dev.rumor.client.RevertPlan;
-import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.HistoryReply;
 import dev.rumor.proto.client.v2.HistoryRequest;
 import dev.rumor.proto.client.v2.HistoryWrite;
-import dev.rumor.proto.client.v2.RevertProgressReply;
 import dev.rumor.proto.client.v2.RevertReply;
 import dev.rumor.proto.client.v2.RevertRequest;
 import java.time.Instant;
@@ -60,39 +58,16 @@ public final class HistoryMapper {
     }
 
     public static RevertReply toProtobuf(RevertReport result, Wait wait) {
-        RevertPlan plan = result.plan();
-        RevertReply.Builder reply = RevertReply.newBuilder()
-                .setPlan(plan.id())
-                .setChanges(plan.changes())
-                .setDeletions(plan.deletions())
-                .setRecords(plan.records())
+        RevertReply.Builder reply = Wrapping.message(result.plan()).toBuilder()
                 .addAllSkippedKeys(result.skipped().keys())
                 .setSkippedCount(result.skipped().count())
                 .setSkippedUnnamed(result.skipped().hasUnnamed());
-        for (RevertPlan.Step step : plan.steps()) {
-            reply.addStepsBuilder()
-                    .setKey(step.key())
-                    .setCurrent(text(step.current()))
-                    .setRestored(text(step.restored()));
-        }
         result.acknowledgement().ifPresent(written -> reply.setWritten(ProtobufMapper.toProtobuf(written, wait)));
         return reply.build();
     }
 
-    public static RevertProgressReply toProtobuf(RevertProgress step) {
-        return RevertProgressReply.newBuilder()
-                .setWritten(step.isWritten())
-                .setKeys(step.keys())
-                .setValueBytes(step.bytes())
-                .build();
-    }
-
     private static Optional<Instant> time(boolean isPresent, long millis) {
         return isPresent ? Optional.of(Instant.ofEpochMilli(millis)) : Optional.empty();
-    }
-
-    private static String text(Optional<RecordId> id) {
-        return id.map(RecordId::toString).orElse("");
     }
 
     private static Optional<RecordId> id(String text) {

@@ -7,30 +7,21 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.Member;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordRange;
-import dev.rumor.client.Status;
-import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.Gap;
-import dev.rumor.proto.client.v2.Limits;
-import dev.rumor.proto.client.v2.Log;
-import dev.rumor.proto.client.v2.MembersReply;
 import dev.rumor.proto.client.v2.ReadRecord;
 import dev.rumor.proto.client.v2.ReadReply;
 import dev.rumor.proto.client.v2.ReceiptsReply;
-import dev.rumor.proto.client.v2.StatusReply;
-import dev.rumor.proto.client.v2.VersionsReply;
 import dev.rumor.proto.client.v2.WatchReply;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
-/// Decodes the requests about records and keys, and encodes the replies about them and the node.
+/// Decodes the requests about records and keys, and encodes the replies about them.
 public final class ProtobufMapper {
 
     /// The maximum lifetime of a value.
@@ -160,72 +151,6 @@ public final class ProtobufMapper {
             }
         }
         return reply.build();
-    }
-
-    // --- Members
-
-    public static MembersReply membersToProtobuf(List<Member> members) {
-        return MembersReply.newBuilder()
-                .addAllMembers(members.stream().map(ProtobufMapper::toProtobuf).toList())
-                .build();
-    }
-
-    private static dev.rumor.proto.client.v2.Member toProtobuf(Member member) {
-        return dev.rumor.proto.client.v2.Member.newBuilder()
-                .setName(member.name())
-                .setState(member.state())
-                .setReachability(member.reachability())
-                .setEphemeral(member.ephemeral())
-                .setJoinedMs(member.joined().toEpochMilli())
-                .addAllAddresses(member.addresses())
-                .setVersion(member.version())
-                .build();
-    }
-
-    // --- Versions
-
-    public static VersionsReply toProtobuf(Versions versions) {
-        return VersionsReply.newBuilder()
-                .setDaemon(versions.daemon())
-                .setCluster(versions.cluster())
-                .addAllHeldBackBy(versions.heldBackBy())
-                .build();
-    }
-
-    // --- Status
-
-    public static StatusReply toProtobuf(Status status) {
-        return StatusReply.newBuilder()
-                .setName(status.name())
-                .setCluster(status.cluster())
-                .setOrigin(status.origin())
-                .setRecords(status.records())
-                .setBytes(status.bytes())
-                .addAllLogs(
-                        status.logs().stream().map(ProtobufMapper::toProtobuf).toList())
-                .setMembers(status.members())
-                .setConnected(status.connected())
-                .setLimits(toProtobuf(status.limits()))
-                .setVersion(status.version())
-                .setEphemeral(status.ephemeral())
-                .build();
-    }
-
-    private static Log toProtobuf(Status.Log log) {
-        return Log.newBuilder()
-                .setOrigin(log.origin())
-                .setBegin(log.begin())
-                .setStored(log.stored())
-                .setCommitted(log.committed())
-                .build();
-    }
-
-    private static Limits toProtobuf(Status.Limits limits) {
-        return Limits.newBuilder()
-                .setMaxPayload(limits.maxPayload())
-                .setRetainBytes(limits.retainBytes())
-                .setRetainHard(limits.retainHard())
-                .build();
     }
 
     private ProtobufMapper() {}

@@ -3,6 +3,7 @@ package dev.rumor.wire.mapping;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.SchemaReply;
 import dev.rumor.proto.client.v2.SchemaSpec;
 import org.jspecify.annotations.NullMarked;
@@ -30,9 +31,8 @@ public final class SchemaMapper {
                 .setWritten(ProtobufMapper.toProtobuf(report.acknowledgement(), wait))
                 .setChecked(report.checked())
                 .setUnchecked(report.unchecked())
-                .setInvalid(report.invalid());
-        report.violations()
-                .forEach(each -> reply.addViolationsBuilder().setKey(each.key()).setProblem(each.problem()));
+                .setInvalid(report.invalid())
+                .addAllViolations(Wrapping.messages(report.violations()));
         return reply.build();
     }
 }

@@ -5,6 +5,7 @@ import static dev.rumor.wire.frame.FieldChecks.checkRange;
 import static dev.rumor.wire.frame.FieldChecks.decodeAll;
 
 import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.proto.peer.v2.DoctorAnswer;
 import dev.rumor.proto.peer.v2.DoctorQuery;
 import dev.rumor.protocol.log.Origin;
@@ -12,7 +13,6 @@ import dev.rumor.wire.frame.FieldChecks;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
-import dev.rumor.wire.mapping.DoctorMapper;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -141,12 +141,21 @@ public final class DoctorCodec {
     }
 
     private static Finding finding(DoctorAnswer.Finding finding) throws MalformedException {
-        return new Finding(
-                DoctorMapper.severity(finding.getSeverity()),
+        return DiagnosisResults.finding(
+                severity(finding.getSeverity()),
                 text(finding.getKind()),
                 text(finding.getMember()),
                 text(finding.getMessage()),
                 text(finding.getRemedy()));
+    }
+
+    /// A severity of a later release must not count as harmless.
+    private static Finding.Severity severity(String label) {
+        return switch (label) {
+            case "warning" -> Finding.Severity.WARNING;
+            case "critical" -> Finding.Severity.CRITICAL;
+            default -> Finding.Severity.UNKNOWN;
+        };
     }
 
     private static String text(String text) throws MalformedException {

@@ -2,7 +2,8 @@ package dev.rumor.wire.questions;
 
 import com.google.protobuf.CodedOutputStream;
 import dev.rumor.client.KeyUsage;
-import dev.rumor.client.UsageMessages;
+import dev.rumor.client.internal.KeyResults;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.UsageReply;
 import dev.rumor.proto.peer.v2.ClientsQuery;
 import dev.rumor.proto.peer.v2.ForgetQuery;
@@ -12,7 +13,6 @@ import dev.rumor.proto.peer.v2.UsesQuery;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.usage.Use;
 import dev.rumor.wire.frame.FieldLimits;
-import dev.rumor.wire.mapping.UsageMapper;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,8 +104,7 @@ public final class UsageCodec {
 
     /// Leaves out the clients that do not fit.
     public static byte[] encodeHost(KeyUsage.Host host, int maxBytes) {
-        UsageReply.Host whole =
-                UsageMapper.toProtobuf(new KeyUsage("", false, List.of(host))).getHosts(0);
+        UsageReply.Host whole = Wrapping.message(host);
         UsageReply.Host.Builder kept = UsageReply.Host.newBuilder().setState(whole.getState());
         int left = maxBytes - HOST_BYTES;
         for (UsageReply.Client client : whole.getClientsList()) {
@@ -123,8 +122,9 @@ public final class UsageCodec {
     /// @param name of the member that has signed the answer
     public static Optional<KeyUsage.Host> decodeHost(String name, byte[] content) {
         return parse(content, UsageReply.getDefaultInstance())
-                .flatMap(reply -> UsageMessages.hosts(reply).stream().findFirst())
-                .map(host -> new KeyUsage.Host(name, host.state(), host.clients(), host.isTruncated()));
+                .flatMap(reply -> reply.getHostsList().stream().findFirst())
+                .map(host -> Wrapping.wrap(KeyUsage.Host.class, host))
+                .map(host -> KeyResults.host(name, host.state(), host.clients(), host.isTruncated()));
     }
 
     static <M extends com.google.protobuf.Message> Optional<M> parse(byte[] content, M type) {

@@ -11,6 +11,7 @@ import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
@@ -47,7 +48,7 @@ class RevertRequestsTest {
         try (RumorClient client = RumorClient.connect(node.address(), TestTimeout.LIMIT)) {
             Revert revert = Revert.ofPrefix("k", Instant.EPOCH);
             RevertPlan plan = client.planRevert(revert, false, steps::add).plan();
-            assertThat(steps).containsExactly(new RevertProgress(false, 5_000, 0));
+            assertThat(steps).containsExactly(KeyResults.progress(false, 5_000, 0));
 
             client.revert(revert.plan(plan.id()), false, "", Wait.local(), step -> {
                 assertThat(Thread.currentThread()).isSameAs(caller);

@@ -3,6 +3,7 @@ package dev.rumor.services.catalog;
 import static dev.rumor.client.CheckStatus.CRITICAL;
 import static dev.rumor.client.CheckStatus.PASSING;
 import static dev.rumor.client.CheckStatus.WARNING;
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -41,7 +42,7 @@ class CatalogBuilderTest {
     }
 
     private static void add(CatalogBuilder builder, String member, String service, CheckStatus status) {
-        Check check = new Check(new CheckState("c", "c", "ttl", status, "", "", service), null, false, false);
+        Check check = new Check(RESULTS.check("c", "c", "ttl", status, "", "", service), null, false, false);
         Registration entry = new Registration(ServiceDefinition.of(service, 1), false, Map.of(), List.of(check));
         builder.setEntry(member, RegistrationStore.path(service), Optional.of(entry), Instant.EPOCH);
     }
@@ -74,7 +75,7 @@ class CatalogBuilderTest {
     @Test
     void theEntriesOfAnExternalNodeCanArriveInAnyOrder() {
         ExternalNode node = external("x", "one");
-        CheckState state = new CheckState("c", "c", "stated", WARNING, "", "", "db");
+        CheckState state = RESULTS.check("c", "c", "stated", WARNING, "", "", "db");
         addExternal(new ExternalEntry(node, null, new ExternalNode.Check(state, "{}")));
         assertThat(withAbsent("").services()).isEmpty();
 

@@ -1,11 +1,11 @@
 package dev.rumor.services.registry;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.CheckDefinition;
-import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.wire.entries.Registration;
@@ -21,7 +21,7 @@ class RegistrationsTest {
     private static final List<Registration.Check> CHECKS = Collections.nCopies(
             256,
             new Registration.Check(
-                    new CheckState("c", "c", "ttl", CheckStatus.PASSING, "", "", ""),
+                    RESULTS.check("c", "c", "ttl", CheckStatus.PASSING, "", "", ""),
                     CheckDefinition.ttl(Duration.ofHours(1)),
                     false,
                     false));

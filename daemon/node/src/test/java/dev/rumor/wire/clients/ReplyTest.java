@@ -10,7 +10,6 @@ import dev.rumor.api.Consumers.OriginReport;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.RecordBatch;
 import dev.rumor.api.Session;
-import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Attempt;
 import dev.rumor.client.Author;
@@ -21,10 +20,8 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientSide;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
-import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Handling;
-import dev.rumor.client.Health;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.JobStatus;
@@ -43,7 +40,6 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RevertPlan;
-import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
@@ -54,6 +50,9 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.ClusterResults;
+import dev.rumor.client.internal.DiagnosisResults;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastReply;
@@ -68,8 +67,6 @@ import dev.rumor.proto.client.v2.RolloutSpec;
 import dev.rumor.wire.Golden;
 import dev.rumor.wire.SampleMessages;
 import dev.rumor.wire.frame.Framing;
-import dev.rumor.wire.mapping.DiagnosisMapper;
-import dev.rumor.wire.mapping.UsageMapper;
 import dev.rumor.wire.rollouts.RolloutCall;
 import dev.rumor.wire.rollouts.RolloutMapper;
 import java.io.IOException;
@@ -101,21 +98,25 @@ class ReplyTest {
                 List.of(record("t", "text".getBytes(StandardCharsets.UTF_8))),
                 Optional.of(new RecordRange(ID, ID.number() + 3)),
                 true);
-        Member member = new Member("web-1", "active", "self", true, TIME, List.of("10.0.0.1:7400"), "0.1.0");
-        Status status = new Status(
+        Member member = ClusterResults.member("web-1", "active", "self", true, TIME, List.of("10.0.0.1:7400"), "0.1.0");
+        Status status = ClusterResults.status(
                 "web-1",
                 "rumor",
                 ORIGIN,
                 48,
                 4800,
-                List.of(new Status.Log(ORIGIN, ID.number(), ID.number() + 48, ID.number() + 40)),
+                List.of(ClusterResults.log(ORIGIN, ID.number(), ID.number() + 48, ID.number() + 40)),
                 2,
                 1,
-                new Status.Limits(1 << 20, 256 << 20, 512 << 20),
+                ClusterResults.limits(1 << 20, 256 << 20, 512 << 20),
                 "0.1.0",
-                true);
-        KeyValue value = new KeyValue("k", new byte[] {'v'}, ID, TIME, Optional.of(TIME), true, KeyAttributes.NONE);
-        KeyValue deleted = new KeyValue("k", null, ID, TIME, Optional.empty(), false, KeyAttributes.NONE);
+                true,
+                ClusterResults.health(
+                        true, Optional.empty(), Map.of(), Map.of(), ClusterResults.keys(1, 2, 3, 4, 5, 6, "db", "")),
+                List.of(),
+                List.of("seed"));
+        KeyValue value = RESULTS.value("k", new byte[] {'v'}, ID, TIME, Optional.of(TIME), true, KeyAttributes.NONE);
+        KeyValue deleted = RESULTS.value("k", null, ID, TIME, Optional.empty(), false, KeyAttributes.NONE);
         List<KeyEvent> events = List.of(
                 new KeyEvent.Reset(),
                 new KeyEvent.Changed(value),
@@ -138,34 +139,35 @@ class ReplyTest {
                 new Reply.History(11, List.of(value, deleted)),
                 result(40, KeyOperations.HISTORY, historyPage(value)),
                 new Reply.Reverted(41, reverted(), WAIT),
-                new Reply.RevertProgress(42, new RevertProgress(true, 3, 7)),
+                new Reply.RevertProgress(42, KeyResults.progress(true, 3, 7)),
                 new Reply.Keys(12, new KeyBatch(events, true)),
                 result(6, ClusterOperations.RECEIPTS, RECEIPTS),
                 new Reply.Records(3, batch, Optional.empty(), OriginReport.NONE),
                 result(4, ClusterOperations.MEMBERS, overview(status, member)),
                 new Reply.Versions(
                         11,
-                        new Versions("0.3.0", "0.2", List.of("n2")),
+                        ClusterResults.versions("0.3.0", "0.2", List.of("n2")),
                         new LocalHost("n1", Map.of("zone", "a")),
                         true),
                 result(5, ClusterOperations.STATUS, overview(status, member)),
                 result(7, ClusterOperations.LEAVE, "web-1"),
                 result(8, ClusterOperations.EVICT, EVICTION, new Session.Evicted("", false)),
-                result(90, AccessOperations.SUBMIT, new AccessResult(2, Map.of("db", "is absent"), true)),
+                result(90, AccessOperations.SUBMIT, RESULTS.accessResult(2, Map.of("db", "is absent"), true)),
                 new Reply.Service(13, true),
                 new Reply.Catalog(14, catalog()),
                 result(17, ClusterOperations.DIAGNOSIS, new Session.Diagnosed(diagnosis(member), Optional.empty())),
                 result(
                         70,
                         ClusterOperations.DOCTOR,
-                        new DoctorReport(
-                                List.of(new Finding(Finding.Severity.CRITICAL, "disk", "db", "full", "free space")),
+                        DiagnosisResults.report(
+                                List.of(DiagnosisResults.finding(
+                                        Finding.Severity.CRITICAL, "disk", "db", "full", "free space")),
                                 3,
                                 2)),
                 new Reply.Backup(60, backupPart()),
                 new Reply.Purged(
                         61,
-                        new Purged(
+                        RESULTS.purged(
                                 RESULTS.acknowledgement(ID, 1, false, Optional.of(RECEIPTS)),
                                 List.of(Purged.RECORD_LOG)),
                         WAIT));
@@ -232,7 +234,7 @@ class ReplyTest {
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {
         Acknowledgement written = RESULTS.acknowledgement(ID, 1, false, Optional.of(RECEIPTS));
-        List<SchemaReport.Violation> violations = List.of(new SchemaReport.Violation("k", "no number"));
+        List<SchemaReport.Violation> violations = List.of(KeyResults.violation("k", "no number"));
         return Stream.of(
                 result(
                         52,
@@ -246,7 +248,7 @@ class ReplyTest {
                         82,
                         KeyOperations.SET_SCHEMA,
                         new KeyOperations.SchemaChange<>(SchemaRule.ofJsonSchema("k", "{}"), "", WAIT),
-                        new SchemaReport(written, 3, 2, 1, violations)),
+                        RESULTS.schemaReport(written, 3, 2, 1, violations)),
                 result(
                         83,
                         KeyOperations.DELETE_SCHEMA,
@@ -272,8 +274,8 @@ class ReplyTest {
     }
 
     private static KeyUsage usage() {
-        KeyUsage.Command command = new KeyUsage.Command("nginx", KeyUsage.CommandState.FAILED, "code 1", "line", true);
-        KeyUsage.Client client = new KeyUsage.Client(
+        KeyUsage.Command command = KeyResults.command("nginx", KeyUsage.CommandState.FAILED, "code 1", "line", true);
+        KeyUsage.Client client = KeyResults.client(
                 "web",
                 "k",
                 true,
@@ -282,8 +284,8 @@ class ReplyTest {
                 ID.toString(),
                 KeyUsage.Received.STAGED,
                 Optional.of(command));
-        return new KeyUsage(
-                "k", false, List.of(new KeyUsage.Host("db", KeyUsage.HostState.SILENT, List.of(client), true)));
+        return RESULTS.usage(
+                "k", false, List.of(KeyResults.host("db", KeyUsage.HostState.SILENT, List.of(client), true)));
     }
 
     @Test
@@ -296,8 +298,6 @@ class ReplyTest {
         assertThat(ClientSide.decode(
                         encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
                 .isEqualTo(usage().hosts());
-        // Members exchange the same message.
-        assertThat(ClientSide.decode(UsageMapper.toProtobuf(usage()))).isEqualTo(usage().hosts());
     }
 
     @Test
@@ -317,49 +317,43 @@ class ReplyTest {
         Golden.check("client-replies.txt", frames);
     }
 
-    @Test
-    void aDiagnosisSurvivesTheClientProtocol() {
-        MemberDiagnosis diagnosis = diagnosis(new Member("n2", "active", "absent", false, TIME, List.of(), "0.4.0"));
-        assertThat(ClientSide.decode(DiagnosisMapper.toProtobuf(diagnosis))).isEqualTo(diagnosis);
-    }
-
     private static BackupPart backupPart() {
-        BackupSummary summary = new BackupSummary("n1", TIME, 1, 2, 3, 4, "ab", Optional.of(Duration.ZERO));
+        BackupSummary summary = KeyResults.backup("n1", TIME, 1, 2, 3, 4, "ab", Optional.of(Duration.ZERO));
         return new BackupPart(new byte[] {1, 2}, 5, Optional.of(summary));
     }
 
     private static MemberDiagnosis diagnosis(Member member) {
-        return new MemberDiagnosis(
+        return DiagnosisResults.diagnosis(
                 member,
                 true,
                 2,
                 Duration.ofSeconds(3),
                 List.of(
-                        DiagnosisMapper.observer("n3", "lost", TIME.toEpochMilli(), 250),
-                        DiagnosisMapper.observer("n4", "broken", 0, 0)),
-                List.of(new MemberDiagnosis.Change(TIME, "unreachable")),
-                List.of(new MemberDiagnosis.BrokenLink("n3", "n4")),
+                        DiagnosisResults.observer("n3", "lost", TIME.toEpochMilli(), 250),
+                        DiagnosisResults.observer("n4", "broken", 0, 0)),
+                List.of(DiagnosisResults.change(TIME, "unreachable")),
+                List.of(DiagnosisResults.brokenLink("n3", "n4")),
                 List.of(member.name()));
     }
 
     private static HistoryPage historyPage(KeyValue value) {
         Optional<Author> author = Optional.of(new Author("ops", true));
-        HistoryEntry entry = new HistoryEntry(
-                new KeyValue(
+        HistoryEntry entry = RESULTS.historyEntry(
+                RESULTS.value(
                         value.key(), value.value(), ID, TIME, value.expires(), true, KeyAttributes.NONE.withFlags(7)),
                 author,
                 "why",
                 true,
                 false);
-        return new HistoryPage(List.of(entry), "next", Optional.of(TIME));
+        return RESULTS.historyPage(List.of(entry), "next", Optional.of(TIME));
     }
 
     private static RevertReport reverted() {
-        RevertPlan.Step step = new RevertPlan.Step("k", Optional.of(ID), Optional.of(ID));
+        RevertPlan.Step step = KeyResults.step("k", Optional.of(ID), Optional.of(ID));
         Acknowledgement written = RESULTS.acknowledgement(ID, 1, true, Optional.empty());
-        return new RevertReport(
-                new RevertPlan("plan", List.of(step), 3, 0, 2),
-                new RevertReport.Skipped(List.of(), 0, false),
+        return RESULTS.revertReport(
+                KeyResults.plan("plan", List.of(step), 3, 0, 2),
+                RESULTS.skipped(List.of(), 0, false),
                 Optional.of(written));
     }
 
@@ -416,11 +410,11 @@ class ReplyTest {
     }
 
     private static CatalogBatch catalog() {
-        List<CheckState> checks = List.of(new CheckState("c", "n", "ttl", CheckStatus.WARNING, "a", "b", "web"));
+        List<CheckState> checks = List.of(RESULTS.check("c", "n", "ttl", CheckStatus.WARNING, "a", "b", "web"));
         CatalogMember member =
-                new CatalogMember("web-1", ORIGIN, "10.0.0.1", 7400, "0.3.0", Map.of("z", "a"), true, checks, TIME);
+                RESULTS.catalogMember("web-1", ORIGIN, "10.0.0.1", 7400, "0.3.0", Map.of("z", "a"), true, checks, TIME);
         ServiceInstance instance =
-                new ServiceInstance(member, ServiceDefinition.of("web", 80), checks, CheckStatus.CRITICAL, TIME);
+                RESULTS.instance(member, ServiceDefinition.of("web", 80), checks, CheckStatus.CRITICAL, TIME);
         return new CatalogBatch(List.of(instance), List.of(member), true, true);
     }
 
@@ -494,19 +488,7 @@ class ReplyTest {
     }
 
     private static Session.Overview overview(Status status, Member member) {
-        Health.Keys keys = new Health.Keys(1, 2, 3, 4, 5, 6, "db", "");
-        Health health = new Health(true, Optional.empty(), Map.of(), Map.of(), keys);
-        Versions versions = new Versions("0.3.0", "0.2", List.of());
-        return new Session.Overview(
-                status,
-                List.of(member),
-                versions,
-                health,
-                List.of(),
-                List.of("seed"),
-                true,
-                List.of(),
-                Duration.ZERO,
-                Map.of());
+        Versions versions = ClusterResults.versions("0.3.0", "0.2", List.of());
+        return new Session.Overview(status, List.of(member), versions, true, List.of(), Duration.ZERO, Map.of());
     }
 }

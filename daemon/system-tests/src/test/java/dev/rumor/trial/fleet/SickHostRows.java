@@ -148,9 +148,7 @@ final class SickHostRows {
 
     private static boolean isTooSmall(Daemon daemon) {
         try (RumorClient client = daemon.connect()) {
-            return client.health()
-                    .filter(each -> !each.keys().problem().isEmpty())
-                    .isPresent();
+            return !client.status().health().keys().problem().isEmpty();
         } catch (RumorException starting) {
             return false;
         }

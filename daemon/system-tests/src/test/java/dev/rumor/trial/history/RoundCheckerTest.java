@@ -3,6 +3,7 @@ package dev.rumor.trial.history;
 import static dev.rumor.client.Wait.Quorum.ALL;
 import static dev.rumor.client.Wait.Quorum.LOCAL;
 import static dev.rumor.client.Wait.Quorum.MAJORITY;
+import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.trial.history.Anomaly.Kind.ANSWER_WITHOUT_CLUSTER;
 import static dev.rumor.trial.history.Anomaly.Kind.DELETED_KEY_RETURNED;
 import static dev.rumor.trial.history.Anomaly.Kind.LOST_WRITE;
@@ -172,7 +173,7 @@ class RoundCheckerTest {
     @Test
     void aDamagedValueHasAnotherLabel() {
         byte[] bytes = Values.bytes("v7-100");
-        KeyValue value = new KeyValue(
+        KeyValue value = RESULTS.value(
                 "k", bytes, new RecordId("n1~000000", 1), at(0), Optional.empty(), false, KeyAttributes.NONE);
         assertThat(Values.label(value)).isEqualTo("v7-100");
         bytes[99]++;

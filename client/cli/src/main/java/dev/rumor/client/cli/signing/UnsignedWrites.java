@@ -98,11 +98,8 @@ public final class UnsignedWrites {
 
     /// A node that is not ready accepts writes, but lets reads wait.
     private boolean isReady() {
-        return stored.client()
-                .health()
-                .filter(Health::synchronised)
-                .filter(health -> health.keys().problem().isEmpty())
-                .isPresent();
+        Health health = stored.client().status().health();
+        return health.synchronised() && health.keys().problem().isEmpty();
     }
 
     /// A revert also restores the signature, whose signer the jobs may no longer list.

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.formats;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,7 @@ class KeyDiffTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Output out = Stdio.of(InputStream.nullInputStream(), bytes, bytes).out();
         RecordId id = RecordId.parse("n1~k3f9x2/ebnjl7dk1z40");
-        KeyValue old = new KeyValue(
+        KeyValue old = RESULTS.value(
                 "k", before.getBytes(UTF_8), id, Instant.EPOCH, Optional.empty(), false, KeyAttributes.NONE);
         new KeyDiff(out, false, HiddenValues.NONE).print(KeyChange.set("k", after.getBytes(UTF_8)), old);
         out.flush();

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.formats;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.Cli.Result;
@@ -195,7 +195,7 @@ class KeyLinesTest {
 
     private static String exported(KeyChange change, Instant expires) {
         RecordId id = new RecordId("n1~00000a", 1);
-        return JsonFormat.value(new KeyValue(
+        return JsonFormat.value(RESULTS.value(
                         change.key(),
                         change.value(),
                         id,

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.state;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.CatalogMember;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InstanceLineTest {
 
     private static final CatalogMember MEMBER =
-            new CatalogMember("n1", "n1", "192.0.2.1", 7400, "0.4.0", Map.of(), false, List.of(), Instant.EPOCH);
+            RESULTS.catalogMember("n1", "n1", "192.0.2.1", 7400, "0.4.0", Map.of(), false, List.of(), Instant.EPOCH);
 
     @ParameterizedTest
     @CsvSource({
@@ -28,7 +29,7 @@ class InstanceLineTest {
     void aWarningLowersTheWeightButNeverToZero(String template, CheckStatus first, int warningWeight, String lines) {
         ServiceDefinition web = ServiceDefinition.of("web", 80).withWeight(5).withWarningWeight(warningWeight);
         List<ServiceInstance> instances = Stream.of(first, CheckStatus.WARNING)
-                .map(status -> new ServiceInstance(MEMBER, web, List.of(), status, Instant.EPOCH))
+                .map(status -> RESULTS.instance(MEMBER, web, List.of(), status, Instant.EPOCH))
                 .toList();
         InstanceLine line = new InstanceLine(template);
         assertThat(line.select(instances)).map(line::format).containsExactly(lines.split(" "));

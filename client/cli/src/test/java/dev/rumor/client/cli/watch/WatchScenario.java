@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.watch;
 
+import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.FakeDaemon;
@@ -132,7 +133,7 @@ abstract class WatchScenario {
         for (String write : halves[0].split(" ")) {
             String[] parts = write.split("[=@*!]");
             int time = Integer.parseInt(parts[2]);
-            KeyValue value = new KeyValue(
+            KeyValue value = RESULTS.value(
                     PREFIX + parts[0],
                     parts[1].isEmpty() ? null : parts[1].getBytes(UTF_8),
                     new RecordId(FakeDaemon.ORIGIN, time),
