@@ -259,7 +259,7 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
     /// The reason without the output of a failed gate, which can quote any value that the program of the gate reads.
     public String reasonWithoutOutput() {
-        return info.hasReasonWithoutOutput() ? info.getReasonWithoutOutput() : reason();
+        return message.hasReasonWithoutOutput() ? message.getReasonWithoutOutput() : reason();
     }
 
     /// The index of the current or last stage in [#stages], from 0.
@@ -325,7 +325,7 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
     /// Whether the deadline has passed while the deployment waited for a program to read a value.
     public boolean hasMissedRead() {
-        return info.getMissedRead();
+        return message.getMissedRead();
     }
 
     /// Whether a client has restored the previous values. The state remains `COMPLETED`.

@@ -3,9 +3,9 @@ package dev.rumor.state.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.RolloutReport;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.security.Rights;
-import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.requests.RolloutViews;
 import dev.rumor.state.entry.Attributes;
@@ -61,9 +61,12 @@ class RolloutOutputTest {
         RolloutReport limited = report("get k");
         RolloutReport whole = report("get *");
 
-        assertThat(RolloutResults.message(limited).toByteString().toStringUtf8()).contains(summary).doesNotContain(SECRET);
+        assertThat(Wrapping.message(limited).toByteString().toStringUtf8())
+                .contains(summary)
+                .doesNotContain(SECRET);
         assertThat(whole.hosts().getFirst().reason()).isEqualTo(summary + ": " + SECRET);
-        assertThat(RolloutJson.withValues(whole, new HiddenValues(List.of("other"))).toString())
+        assertThat(RolloutJson.withValues(whole, new HiddenValues(List.of("other")))
+                        .toString())
                 .contains(summary + ": " + HiddenValues.DETAILS)
                 .doesNotContain(SECRET);
     }
@@ -112,8 +115,8 @@ class RolloutOutputTest {
     void newEntriesBeginWithTheBytesOfRelease07() throws InvalidStateException {
         Reason reason = new Reason(SUMMARY, SECRET);
         HostProgress host = new HostProgress(canary.origin, 0, true, HostPhase.FAILED, reason, Role.MEMBER);
-        RolloutEnd end =
-                RolloutEnd.of(Explanation.of(reason.ofMember("b")), List.of(host), new BitSet(), new BitSet(), Map.of());
+        RolloutEnd end = RolloutEnd.of(
+                Explanation.of(reason.ofMember("b")), List.of(host), new BitSet(), new BitSet(), Map.of());
 
         assertThat(RolloutNote.encode(RolloutNote.decode(REPORT_OF_0_7))).startsWith(REPORT_OF_0_7);
         assertThat(end.encode()).startsWith(END_OF_0_7);

@@ -106,7 +106,7 @@ class LocalConsumerTest {
     @Test
     void onlyTheStoppedConsumerOfTheSameJobFileContinuesWithANewToken() {
         var options = ConsumerOptions.of("job", "a").file("/jobs/job.toml");
-        ConsumerClient renewed = client("web-2", new ClientProcess(1, "", false));
+        ConsumerClient renewed = client("web-2", new ClientProcess(3, "", false));
         ConsumerStream first = onLoop(() -> local.open(options, CLIENT)).join();
         assertThat(onLoop(() -> local.open(options, renewed))).isCompletedExceptionally();
 
@@ -408,7 +408,7 @@ class LocalConsumerTest {
 
     @Test
     void aNewTokenContinuesAStoppedConsumerOfARevokedOne() {
-        ConsumerClient renewed = client("web-2", new ClientProcess(1, "", false));
+        ConsumerClient renewed = client("web-2", new ClientProcess(3, "", false));
         RecordId waiting = deliver();
         close(stream);
         assertThat(onLoop(() -> local.open(ConsumerOptions.of("purge"), renewed)))
