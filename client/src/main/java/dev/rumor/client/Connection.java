@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;

@@ -1,5 +1,8 @@
 package dev.rumor.client;
 
+import dev.rumor.client.consumers.Acknowledger;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;

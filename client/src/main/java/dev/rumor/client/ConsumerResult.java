@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.HandlingReply;
 import java.util.Locale;

@@ -77,14 +77,9 @@ public final class Credentials {
         }
     }
 
-    /// For the command line: the tokens of the nodes on this host. They are optional, so the client also connects to
-    /// nodes without security.
-    public static Credentials local(List<Token> tokens) {
-        return local(() -> tokens);
-    }
-
-    /// Like [#local(List)], but searches for each connection, because a new data directory has a new token.
-    public static Credentials local(Supplier<List<Token>> tokens) {
+    /// The tokens of the nodes on this host, which are searched for each connection, because a new data directory has a
+    /// new token. They are optional, so the client also connects to nodes without security.
+    static Credentials local(Supplier<List<Token>> tokens) {
         return new Credentials(() -> new Loaded(tokens.get(), null, null), true);
     }
 

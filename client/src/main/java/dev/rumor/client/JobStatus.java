@@ -1,5 +1,7 @@
 package dev.rumor.client;
 
+import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.JobsReply;
 import java.time.Instant;

@@ -1,5 +1,9 @@
 package dev.rumor.client;
 
+import dev.rumor.client.consumers.Attempt;
+import dev.rumor.client.consumers.CallbackConsumer;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.RequestLimits;
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// A consumer of a daemon. A thread of its own receives and reconnects. The application takes its results in their
 /// order, so listeners and the log run on the thread that reads.
 @NullMarked
-final class RemoteConsumer implements RecordConsumer, Attempt.Store {
+final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling, Attempt.Store {
 
     private final ConsumerOptions options;
     private final ClientProcess process;
@@ -151,7 +155,8 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
     }
 
     /// False while the application may have missed records, and has not dealt with their gap.
-    boolean isSettled() {
+    @Override
+    public boolean isSettled() {
         ConsumerLink current = link;
         return current == settled && !(process.isTemporary() && current.signsOfLife.mayBeForgotten());
     }

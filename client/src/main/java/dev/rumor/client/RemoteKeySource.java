@@ -1,5 +1,8 @@
 package dev.rumor.client;
 
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.consumers.ValueWatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,13 +1,21 @@
 package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.consumers.CallbackConsumer;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.consumers.JobMessages;
+import dev.rumor.client.consumers.SentRecord;
+import dev.rumor.client.consumers.ValueWatch;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.shared.ClientEnvironment;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.Library;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.client.wire.RolloutVerb;
+import dev.rumor.client.wire.ServiceMessages;
 import dev.rumor.proto.client.v2.AwaitJobsRequest;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
@@ -27,7 +35,6 @@ import dev.rumor.proto.client.v2.HandlingRequest;
 import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
-import dev.rumor.proto.client.v2.RestartReply;
 import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
@@ -397,6 +404,7 @@ public final class RumorClient implements AutoCloseable {
         return consume(
                 options,
                 ClientProcess.create("", Arguments.required(options, "options").isTemporary()),
+                OriginVerification.NONE,
                 log);
     }
 
@@ -413,25 +421,13 @@ public final class RumorClient implements AutoCloseable {
     public RunningConsumer consume(ConsumerOptions options, Consumer<ReceivedRecord> onRecord, Runnable onGap) {
         ClientProcess process =
                 ClientProcess.create("", Arguments.required(options, "options").isTemporary());
-        return CallbackConsumer.start(options.name(), log -> consume(options, process, log), onRecord, onGap);
+        return CallbackConsumer.start(
+                options.name(), log -> consume(options, process, OriginVerification.NONE, log), onRecord, onGap);
     }
 
-    /// For a sidecar. This method is internal, and can change in any release.
-    public RecordConsumer consume(ConsumerOptions options, ClientProcess process, Consumer<String> log) {
-        return consume(options, process, OriginVerification.NONE, log);
-    }
-
-    /// For a handler. This method is internal, and can change in any release.
-    public RecordConsumer consume(
+    RecordConsumer consume(
             ConsumerOptions options, ClientProcess process, OriginVerification origins, Consumer<String> log) {
         return new RemoteConsumer(options, process, origins, address, this.options, log);
-    }
-
-    /// Says that a sidecar stops in good order. This method is internal, and can change in any release.
-    public void endProcess(ClientProcess process) {
-        ClientRequest.Builder request = ClientRequest.newBuilder();
-        request.getEndProcessBuilder().setProcess(process.id());
-        clusterRequest(request, AnsweredCase.END_PROCESS);
     }
 
     /// Broadcasts one record, and waits until each consumer of its topic has handled it, or cannot handle it any more.
@@ -469,8 +465,7 @@ public final class RumorClient implements AutoCloseable {
         return awaitHandling(id, HandlingRequest.newBuilder(), within);
     }
 
-    /// This method is internal, and can change in any release.
-    public Handling awaitHandling(SentRecord sent, Duration within) {
+    Handling awaitHandling(SentRecord sent, Duration within) {
         return awaitHandling(
                 sent.id(), HandlingRequest.newBuilder().setTopic(sent.topic()).setChecksum(sent.checksum()), within);
     }
@@ -560,30 +555,6 @@ public final class RumorClient implements AutoCloseable {
         Duration limit = within.plus(RequestLimits.MAX_WAIT);
         return ConsumerMessages.fromProtobuf(
                 request(request, limit, AnsweredCase.AWAIT_JOBS).getAwaitJobs());
-    }
-
-    /// Makes the daemon forget the jobs of this client that these files no longer define. Returns false if one of them
-    /// may still run, and so remains. This method is internal, and can change in any release.
-    public boolean retainJobs(JobFiles files, ClientProcess process) {
-        ClientRequest.Builder request = ClientRequest.newBuilder()
-                .setRetainJobs(JobMessages.toProtobuf(files).toBuilder().setProcess(process.toProtobuf()));
-        return clusterRequest(request, AnsweredCase.RETAIN_JOBS).getRetainJobs().getComplete();
-    }
-
-    /// Reports the step of a job that restarts its program in turns. This method is internal, and can change in any
-    /// release.
-    public RestartRequest.Reply restart(RestartRequest step) {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setRestart(JobMessages.toProtobuf(step));
-        RestartReply reply = clusterRequest(request, AnsweredCase.RESTART).getRestart();
-        return new RestartRequest.Reply(reply.getReady(), reply.getHasTurn(), reply.getDescription());
-    }
-
-    /// Returns `MEMBER/ID` of the instances that a job with this pacing keeps in its files during their turns. This
-    /// method is internal, and can change in any release.
-    public List<String> restartingInstances(String service, Pacing pacing) {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setRestart(JobMessages.toProtobuf(service, pacing));
-        return List.copyOf(
-                clusterRequest(request, AnsweredCase.RESTART).getRestart().getRestartingList());
     }
 
     /// Lets the jobs that restart a service do so without turns and draining for one minute, and returns their hosts.
@@ -1218,7 +1189,7 @@ public final class RumorClient implements AutoCloseable {
     }
 
     /// For a request whose answer can depend on other members.
-    private ClientReply clusterRequest(ClientRequest.Builder request, AnsweredCase expected) {
+    ClientReply clusterRequest(ClientRequest.Builder request, AnsweredCase expected) {
         return request(request, RequestLimits.MAX_WAIT, expected);
     }
 

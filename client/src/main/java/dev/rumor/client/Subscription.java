@@ -84,8 +84,7 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
         return open(options, topics, OriginVerification.NONE, nodes, connect, log);
     }
 
-    /// For a handler. This method is internal, and can change in any release.
-    public static Subscription open(
+    static Subscription open(
             ReadOptions options,
             TopicPatterns topics,
             OriginVerification origins,

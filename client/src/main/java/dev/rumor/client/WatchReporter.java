@@ -1,5 +1,8 @@
 package dev.rumor.client;
 
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobMessages;
+import dev.rumor.client.consumers.JobReport;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
 import dev.rumor.proto.client.v2.WatcherReport;
@@ -100,14 +103,13 @@ public final class WatchReporter implements AutoCloseable {
     }
 
     /// Makes the daemon remember the job, and reports its result. Call it before [#openJob], and after each change.
-    /// This method is internal, and can change in any release.
-    public void describeJob(JobReport report) {
+    void describeJob(JobReport report) {
         job = report;
         reportNow();
     }
 
-    /// Names the process of a job. Call it before [#openJob]. This method is internal, and can change in any release.
-    public void setProcess(ClientProcess own) {
+    /// Names the process of a job. Call it before [#openJob].
+    void setProcess(ClientProcess own) {
         process = own;
     }
 

@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.consumers.JobMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

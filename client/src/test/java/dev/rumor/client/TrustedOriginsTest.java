@@ -3,6 +3,7 @@ package dev.rumor.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.Release;

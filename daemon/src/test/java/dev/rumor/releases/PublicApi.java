@@ -11,7 +11,6 @@ final class PublicApi {
             + "client\\.\\w+"
             + "|node\\.(Rumor|Config|ListenerSubscription)"
             + "|metrics\\.NodeMetrics|host\\.NodeObserver"
-            + "|Rumor|Config|host\\.Subscription|tcp\\.Address|protocol\\.Settings\\$WhenFull"
             + ")(\\$.+)?");
 
     private PublicApi() {}

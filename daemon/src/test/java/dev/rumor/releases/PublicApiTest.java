@@ -2,7 +2,11 @@ package dev.rumor.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.Handling;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.Status;
 import dev.rumor.deploy.Checkout;
+import dev.rumor.host.NodeObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Executable;
@@ -36,6 +40,9 @@ class PublicApiTest {
     /// Only the types of these libraries may appear in the API.
     private static final Pattern FOREIGN_API = Pattern.compile("(java|io\\.micrometer)\\..*");
 
+    private static final Set<String> OBJECT_METHODS =
+            Stream.of(Object.class.getMethods()).map(Method::getName).collect(Collectors.toSet());
+
     private static final String SECTION = Checkout.read("docs/reference/java.md")
             .split("\n## Public API\n")[1]
             .split("\n## ")[0];
@@ -45,16 +52,8 @@ class PublicApiTest {
             .flatMap(PublicApiTest::withNestedTypes)
             .collect(Collectors.toSet());
 
-    /// Types of which all methods are internal.
-    private static final List<Class<?>> OPAQUE_TYPES = PUBLIC_TYPES.stream()
-            .filter(type -> SECTION.lines()
-                    .anyMatch(row -> row.matches("\\|[^|]*`" + type.getSimpleName() + "`[^|]*\\| all.*")))
-            .toList();
-
-    /// As `Config.get(Setting)`.
-    private static final Set<String> INTERNAL_METHODS = SECTION.lines()
-            .flatMap(row -> find("(?<=`)\\w+\\(.*?\\)", row).map(method -> row.split("`")[1] + "." + method))
-            .collect(Collectors.toSet());
+    /// Applications only pass this type on, and call none of its methods.
+    private static final Class<?> OPAQUE_TYPE = NodeObserver.class;
 
     @Test
     void theRecordedTypesAreTheDocumentedOnes() {
@@ -67,22 +66,37 @@ class PublicApiTest {
     }
 
     @Test
-    void aMethodWithAnInternalTypeIsDocumentedAsInternal() {
-        Set<String> found = methods()
-                .filter(each -> signature(each).anyMatch(PublicApiTest::containsInternalType))
-                .map(PublicApiTest::name)
-                .collect(Collectors.toSet());
-        assertThat(found)
-                .as("methods with internal types; docs/reference/java.md must list them")
-                .containsExactlyInAnyOrderElementsOf(INTERNAL_METHODS);
+    void noPublicMethodHasAnInternalType() {
+        assertThat(methods()
+                        .filter(each -> signature(each).anyMatch(PublicApiTest::containsInternalType))
+                        .map(PublicApiTest::name))
+                .isEmpty();
+    }
+
+    @Test
+    void noResultHasAPublicConstructor() {
+        assertThat(PUBLIC_TYPES)
+                .filteredOn(type -> sharesEquality(type.getSuperclass()))
+                .contains(Status.class, Handling.class, RolloutReport.class)
+                .allMatch(type -> Modifier.isFinal(type.getModifiers()) && type.getConstructors().length == 0);
+    }
+
+    /// The base classes of results give an application no member that [Object] lacks.
+    private static boolean sharesEquality(Class<?> base) {
+        return base != null
+                && base.getName().startsWith("dev.rumor.")
+                && !base.isInterface()
+                && base.getFields().length == 0
+                && Stream.of(base.getMethods()).map(Method::getName).allMatch(OBJECT_METHODS::contains);
     }
 
     @Test
     void supertypesAndFieldsArePublicTypes() {
         assertThat(PUBLIC_TYPES)
-                .filteredOn(type -> !OPAQUE_TYPES.contains(type))
+                .filteredOn(type -> type != OPAQUE_TYPE)
                 .allSatisfy(type -> assertThat(Stream.of(
-                                        Stream.ofNullable(type.getGenericSuperclass()),
+                                        Stream.ofNullable(type.getGenericSuperclass())
+                                                .filter(base -> !sharesEquality(type.getSuperclass())),
                                         Stream.of(type.getGenericInterfaces()),
                                         Stream.of(type.getFields()).map(field -> field.getGenericType()))
                                 .flatMap(each -> each))
@@ -166,13 +180,13 @@ class PublicApiTest {
 
     // --- methods
 
-    /// The methods and constructors of the public types, without those that belong to an opaque type.
+    /// The methods and constructors of the public types, without those that belong to the opaque type.
     private static Stream<Executable> methods() {
         return PUBLIC_TYPES.stream()
                 .<Executable>flatMap(type ->
                         Stream.concat(Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredConstructors())))
                 .filter(each -> isVisible(each.getModifiers()) && !each.isSynthetic())
-                .filter(each -> OPAQUE_TYPES.stream().noneMatch(type -> belongsTo(each, type)));
+                .filter(each -> !belongsTo(each, OPAQUE_TYPE));
     }
 
     private static boolean belongsTo(Executable method, Class<?> type) {

@@ -41,18 +41,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface Results {
 
-    Results RESULTS = load();
-
-    /// A direct reference would need a public class in the public package.
-    private static Results load() {
-        try {
-            var constructor = Class.forName("dev.rumor.client.ResultFactory").getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return (Results) constructor.newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the client library is incomplete", e);
-        }
-    }
+    Results RESULTS = Wrapping.hidden("ResultFactory", Results.class);
 
     Handling handling(RecordId id, List<ConsumerResult> consumers);
 

@@ -40,4 +40,14 @@ public final class Wrapping {
     public static <M extends Message> List<M> messages(List<? extends WrappedResult<M>> results) {
         return results.stream().map(result -> result.message).toList();
     }
+
+    /// Creates a class of the public package that applications must not see.
+    static <T> T hidden(String name, Class<T> type) {
+        try {
+            return type.cast(
+                    CONSTRUCTORS.get(Class.forName("dev.rumor.client." + name)).newInstance());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the client library is incomplete", e);
+        }
+    }
 }

@@ -1,6 +1,6 @@
 package dev.rumor.api;
 
-import dev.rumor.client.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.security.TrustedOrigins;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,12 +1,12 @@
 package dev.rumor.api;
 
-import dev.rumor.client.Attempt;
-import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.SentRecord;
+import dev.rumor.client.consumers.Attempt;
+import dev.rumor.client.consumers.ConsumerAck;
+import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.security.TrustedOrigins;
 import java.time.Duration;
 import java.util.List;

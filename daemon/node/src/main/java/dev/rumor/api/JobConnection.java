@@ -1,7 +1,7 @@
 package dev.rumor.api;
 
-import dev.rumor.client.ClientProcess;
-import dev.rumor.client.JobReport;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobReport;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 

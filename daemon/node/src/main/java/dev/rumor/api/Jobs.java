@@ -1,11 +1,11 @@
 package dev.rumor.api;
 
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
-import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobStatus;
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobFiles;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

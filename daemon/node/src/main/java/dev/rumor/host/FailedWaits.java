@@ -1,8 +1,8 @@
 package dev.rumor.host;
 
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
+import dev.rumor.client.consumers.ConsumerMessages;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package dev.rumor.jobs;
 
-import dev.rumor.client.JobMessages;
-import dev.rumor.client.JobReport;
+import dev.rumor.client.consumers.JobMessages;
+import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.Sha256;
 import dev.rumor.usage.ShortText;

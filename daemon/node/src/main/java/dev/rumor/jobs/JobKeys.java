@@ -3,10 +3,10 @@ package dev.rumor.jobs;
 import static dev.rumor.client.internal.Results.RESULTS;
 
 import dev.rumor.api.JobWatch;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.consumers.JobReport;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.protocol.log.Origin;

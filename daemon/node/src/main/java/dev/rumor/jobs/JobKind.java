@@ -2,10 +2,10 @@ package dev.rumor.jobs;
 
 import dev.rumor.broadcasts.consumers.ClusterConsumers;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobStatus;
-import dev.rumor.client.Pacing;
+import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.keys.watch.KeyWatchers;
 import dev.rumor.protocol.log.Origin;

@@ -1,7 +1,7 @@
 package dev.rumor.jobs;
 
 import dev.rumor.broadcasts.consumers.ProcessState;
-import dev.rumor.client.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.wire.entries.SavedProcess;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import dev.rumor.broadcasts.consumers.ClusterConsumers;
 import dev.rumor.broadcasts.consumers.ConsumerFiles;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.broadcasts.consumers.ConsumerSaver;
-import dev.rumor.client.Pacing;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.keys.replica.MemberEntries;

@@ -2,11 +2,11 @@ package dev.rumor.jobs;
 
 import dev.rumor.api.JobConnection;
 import dev.rumor.broadcasts.consumers.ProcessState;
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus.State;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.entries.Lifespan;

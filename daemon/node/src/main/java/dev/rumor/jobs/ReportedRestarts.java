@@ -1,7 +1,7 @@
 package dev.rumor.jobs;
 
-import dev.rumor.client.JobReport.Activity;
-import dev.rumor.client.Pacing;
+import dev.rumor.client.consumers.JobReport.Activity;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.state.rollout.JobRestarts;
 import dev.rumor.wire.entries.JobEntry;
 import java.time.Duration;

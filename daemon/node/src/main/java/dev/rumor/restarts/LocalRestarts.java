@@ -2,7 +2,7 @@ package dev.rumor.restarts;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RestartRequest;
+import dev.rumor.client.consumers.RestartRequest;
 import dev.rumor.wire.questions.JobCodec;
 import dev.rumor.wire.questions.Turn;
 import java.util.ArrayList;

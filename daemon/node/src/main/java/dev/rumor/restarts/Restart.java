@@ -1,8 +1,8 @@
 package dev.rumor.restarts;
 
-import dev.rumor.client.RestartRequest;
-import dev.rumor.client.RestartRequest.Reply;
-import dev.rumor.client.RestartRequest.Step;
+import dev.rumor.client.consumers.RestartRequest;
+import dev.rumor.client.consumers.RestartRequest.Reply;
+import dev.rumor.client.consumers.RestartRequest.Step;
 import dev.rumor.jobs.JobDescriptions;
 import dev.rumor.restarts.RestartHost.Instance;
 import dev.rumor.wire.frame.MalformedException;

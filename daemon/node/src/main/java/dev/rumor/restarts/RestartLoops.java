@@ -1,7 +1,7 @@
 package dev.rumor.restarts;
 
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
 import dev.rumor.wire.questions.JobCodec;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.rumor.restarts;
 
-import dev.rumor.client.Pacing;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.wire.questions.Turn;
 import dev.rumor.wire.questions.Turn.Phase;
 import java.time.Duration;

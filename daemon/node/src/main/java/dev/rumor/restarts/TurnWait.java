@@ -1,6 +1,6 @@
 package dev.rumor.restarts;
 
-import dev.rumor.client.Pacing;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.restarts.TurnRule.Host;
 import dev.rumor.restarts.TurnRule.Verdict;

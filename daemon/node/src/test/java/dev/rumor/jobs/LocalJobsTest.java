@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.Finding;
-import dev.rumor.client.JobFiles;
-import dev.rumor.client.JobReport;
-import dev.rumor.client.JobReport.Result;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobFiles;
+import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.consumers.JobReport.Result;
 import dev.rumor.client.security.Rights;
 import dev.rumor.keys.replica.MemberEntries;
 import dev.rumor.proto.entries.v1.JobValue;

@@ -1,19 +1,20 @@
 package dev.rumor.node;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
-import dev.rumor.client.Pacing;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.WatchReporter;
+import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.consumers.Pacing;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class TestJob implements AutoCloseable {
     }
 
     private void start() {
-        reporter.describeJob(describe(JobReport.Result.NONE));
+        ACCESS.describeJob(reporter, describe(JobReport.Result.NONE));
         watch = reporter.openJob(
                 name,
                 List.of(prefix),
@@ -120,11 +121,12 @@ public final class TestJob implements AutoCloseable {
                     .max(Comparator.comparing(each -> each.id().number()))
                     .map(each -> new JobReport.Write(each.key(), each.id(), each.time(), false));
         }
-        reporter.describeJob(describe(new JobReport.Result(cursor, failure, installed, false, false)));
+        ACCESS.describeJob(reporter, describe(new JobReport.Result(cursor, failure, installed, false, false)));
     }
 
     private JobReport describe(JobReport.Result result) {
-        return new JobReport(false, 
+        return new JobReport(
+                false,
                 "/jobs/" + name + ".toml",
                 directory,
                 List.of(prefix),

@@ -1,8 +1,8 @@
 package dev.rumor.restarts;
 
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest;
-import dev.rumor.client.RestartRequest.Step;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
+import dev.rumor.client.consumers.RestartRequest.Step;
 import dev.rumor.restarts.TurnRule.Host;
 import dev.rumor.wire.questions.Turn;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static dev.rumor.restarts.RestartFleet.BAD;
 import static dev.rumor.restarts.RestartFleet.FATAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest;
-import dev.rumor.client.RestartRequest.Step;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
+import dev.rumor.client.consumers.RestartRequest.Step;
 import dev.rumor.restarts.RestartFleet.Machine;
 import dev.rumor.wire.questions.Turn;
 import java.time.Duration;

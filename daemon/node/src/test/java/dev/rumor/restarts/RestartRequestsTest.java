@@ -9,17 +9,18 @@ import dev.rumor.api.Principal;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Finding;
-import dev.rumor.client.JobReport;
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest;
-import dev.rumor.client.RestartRequest.Reply;
-import dev.rumor.client.RestartRequest.Step;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
+import dev.rumor.client.consumers.RestartRequest.Reply;
+import dev.rumor.client.consumers.RestartRequest.Step;
+import dev.rumor.client.consumers.SidecarRequests;
 import dev.rumor.client.security.Rights;
 import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
@@ -91,7 +92,7 @@ class RestartRequestsTest {
 
     private Reply send(Rumor node, Step step) {
         try (RumorClient client = TestJob.connect(node)) {
-            return client.restart(request(step, Duration.ZERO));
+            return new SidecarRequests(client).restart(request(step, Duration.ZERO));
         }
     }
 
@@ -115,7 +116,8 @@ class RestartRequestsTest {
             client.deregister("one");
             assertThat(send(n1, Step.VERIFY).description()).isEqualTo("it is not registered");
             register(n1, SHOP.withId("two"));
-            await().until(() -> client.restart(request(Step.VERIFY, Duration.ofNanos(System.nanoTime() - reloadNanos)))
+            await().until(() -> new SidecarRequests(client)
+                    .restart(request(Step.VERIFY, Duration.ofNanos(System.nanoTime() - reloadNanos)))
                     .isReady());
         }
         await().untilAsserted(() -> {
@@ -187,7 +189,7 @@ class RestartRequestsTest {
 
             assertThat(send(n1, Step.WAIT).isReady()).isTrue();
             register(n1, SHOP);
-            client.restart(request(Step.VERIFY, Duration.ZERO));
+            new SidecarRequests(client).restart(request(Step.VERIFY, Duration.ZERO));
             send(n1, Step.DONE);
             await("a result from before the restart does not count")
                     .during(Duration.ofSeconds(3))
@@ -258,7 +260,8 @@ class RestartRequestsTest {
     }
 
     private List<String> findings() {
-        JobReport report = new JobReport(false, 
+        JobReport report = new JobReport(
+                false,
                 "/job.toml",
                 "",
                 List.of("a/"),

@@ -4,7 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.rumor.client.Pacing;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.fuzz.FuzzTarget;
 import dev.rumor.proto.entries.v1.RestartsValue;
 import dev.rumor.wire.questions.RestartCodec;

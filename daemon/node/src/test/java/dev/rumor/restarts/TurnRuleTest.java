@@ -2,7 +2,7 @@ package dev.rumor.restarts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.Pacing;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.restarts.TurnRule.Host;
 import dev.rumor.restarts.TurnRule.Verdict;
 import dev.rumor.wire.questions.Turn;

@@ -1,5 +1,6 @@
 package dev.rumor.security;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -57,7 +58,7 @@ class LocalSocketTest extends SecuredNodes {
     }
 
     private Credentials local() {
-        return Credentials.local(List.of(token));
+        return ACCESS.localCredentials(() -> List.of(token));
     }
 
     private ServerSocketChannel replaceSocket() throws IOException {
@@ -99,7 +100,7 @@ class LocalSocketTest extends SecuredNodes {
 
         assertThat(logOfChange(connect(node, Credentials.token(token.file().orElseThrow()))))
                 .contains("127.0.0.1:");
-        assertThat(logOfChange(connect(node, Credentials.local(List.of(token, other)))))
+        assertThat(logOfChange(connect(node, ACCESS.localCredentials(() -> List.of(token, other)))))
                 .contains("127.0.0.1:");
     }
 

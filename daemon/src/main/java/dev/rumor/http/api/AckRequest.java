@@ -2,10 +2,10 @@ package dev.rumor.http.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.consumers.ConsumerAck;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.HttpError;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.Consumers;
-import dev.rumor.client.ClientProcess;
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;

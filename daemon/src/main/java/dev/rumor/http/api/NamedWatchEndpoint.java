@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NamedWatch;
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Outcome;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.JsonObject;

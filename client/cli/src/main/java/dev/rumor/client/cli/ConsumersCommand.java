@@ -3,7 +3,6 @@ package dev.rumor.client.cli;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.RumorClient;
@@ -13,6 +12,7 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.TerminalText;

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
 import static dev.rumor.client.internal.Results.RESULTS;
 
 import dev.rumor.client.Acknowledgement;
@@ -7,13 +8,13 @@ import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.SentRecord;
 import dev.rumor.client.cli.common.ContinuedWait;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.consumers.SentRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -84,7 +85,7 @@ final class HandledBroadcaster {
                     client,
                     within,
                     restartTime,
-                    (each, time) -> each.awaitHandling(sent, time).consumers());
+                    (each, time) -> ACCESS.awaitHandling(each, sent, time).consumers());
             return print(RESULTS.handling(sent.id(), results));
         } catch (RumorException e) {
             stdio.printError("the record is stored; continue with: rumor status " + sent.id() + " --wait handled");

@@ -2,11 +2,11 @@ package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
-import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.consumers.RestartRequest;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;

@@ -1,13 +1,13 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
 
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.Subscription;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -109,7 +109,7 @@ final class TailSource {
                     spec.commandLine(), (isTemporary ? "--temporary" : "--expire") + " needs --consumer");
         }
         ReaderOptions.Request request = reader.toRequest(from, spec, stdio);
-        return () -> new UnnamedConsumer(node.whenListening(() -> Subscription.open(
+        return () -> new UnnamedConsumer(node.whenListening(() -> ACCESS.subscribe(
                 request.options(), request.topics(), origins, node.addresses(), node.options(), stdio::printError)));
     }
 
@@ -131,7 +131,7 @@ final class TailSource {
         return () -> {
             try (RumorClient client = node.connect()) {
                 ConsumerOptions chosen = isTemporary ? options.temporary() : options;
-                return sidecar.map(each -> client.consume(chosen, each.process(), origins, log))
+                return sidecar.map(each -> ACCESS.consume(client, chosen, each.process(), origins, log))
                         .orElseGet(() -> client.consume(chosen, log));
             }
         };

@@ -1,6 +1,7 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.ClientProcess;
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordConsumer;
@@ -10,6 +11,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.watch.RecordHandler;
 import dev.rumor.client.cli.watch.ShellCommand;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.security.OriginVerification;
 import java.time.Clock;
 import java.util.Optional;
@@ -105,7 +107,8 @@ final class HandlerThread {
     private RecordConsumer connect() {
         ShellCommand.requireShell();
         try (RumorClient client = node.connect()) {
-            return client.consume(
+            return ACCESS.consume(
+                    client,
                     process.isTemporary() ? job.consumer().temporary() : job.consumer(),
                     process,
                     new OriginVerification(job.handler().origins(), log),

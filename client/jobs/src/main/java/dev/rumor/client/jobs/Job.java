@@ -1,9 +1,9 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.LocalHost;
-import dev.rumor.client.Pacing;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.files.FileLayout;
+import dev.rumor.client.consumers.Pacing;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;

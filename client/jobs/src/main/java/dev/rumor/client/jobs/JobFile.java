@@ -1,11 +1,11 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.Pacing;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.cli.files.AccessOptions;
 import dev.rumor.client.cli.files.FileLayout;
 import dev.rumor.client.cli.formats.TomlSettings;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Quantity;

@@ -1,8 +1,8 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.JobFiles;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.consumers.JobFiles;
 import dev.rumor.client.text.TerminalText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyWrites;
 import dev.rumor.client.cli.watch.CommandGate;
+import dev.rumor.client.consumers.JobReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

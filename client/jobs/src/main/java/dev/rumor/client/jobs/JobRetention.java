@@ -1,9 +1,10 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.JobFiles;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Sidecar;
+import dev.rumor.client.consumers.JobFiles;
+import dev.rumor.client.consumers.SidecarRequests;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -53,7 +54,7 @@ final class JobRetention implements AutoCloseable {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMillis));
         for (int answers = 0; answers < MAX_ANSWERS && !Thread.currentThread().isInterrupted(); ) {
             try (RumorClient client = sidecar.node().connect()) {
-                if (client.retainJobs(files, sidecar.process())) {
+                if (new SidecarRequests(client).retainJobs(files, sidecar.process())) {
                     return;
                 }
                 answers++;

@@ -1,9 +1,9 @@
 package dev.rumor.client.jobs;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
 import dev.rumor.client.Address;
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConnectOptions;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.LocalHost;
@@ -15,6 +15,8 @@ import dev.rumor.client.cli.common.WorkGate;
 import dev.rumor.client.cli.files.FileSet;
 import dev.rumor.client.cli.watch.ApplyStatus;
 import dev.rumor.client.cli.watch.CommandGate;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobReport;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,8 +157,9 @@ final class JobRun implements AutoCloseable {
         }
         Layers layers = new Layers(job, host(node));
         WatchReporter reporter = new WatchReporter(job.name(), status::problem);
-        reporter.setProcess(process);
-        JobResults results = new JobResults(JobResults.describe(job, layers.watched()), reporter::describeJob);
+        ACCESS.setProcess(reporter, process);
+        JobResults results = new JobResults(
+                JobResults.describe(job, layers.watched()), report -> ACCESS.describeJob(reporter, report));
         try (reporter;
                 Reloads reloads = paced(results::setActivity).orElseGet(() -> new ReportedReloads(results, reporter));
                 KeyWatch watch = reporter.openJob(

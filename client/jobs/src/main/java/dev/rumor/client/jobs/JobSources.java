@@ -3,13 +3,14 @@ package dev.rumor.client.jobs;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.LocalHost;
-import dev.rumor.client.Pacing;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyStateBuilder;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.SidecarRequests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -84,7 +85,7 @@ final class JobSources implements AutoCloseable {
     /// Without an answer, the job lists only healthy instances, so that a real change still arrives.
     private static List<String> askForRestarting(NodeOptions node, String service, Pacing pacing) {
         try (RumorClient client = node.connect()) {
-            return client.restartingInstances(service, pacing);
+            return new SidecarRequests(client).restartingInstances(service, pacing);
         } catch (RumorException | ParameterException e) {
             return List.of();
         }

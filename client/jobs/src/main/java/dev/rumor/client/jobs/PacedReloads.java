@@ -1,11 +1,11 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.JobReport.Activity;
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest.Reply;
-import dev.rumor.client.RestartRequest.Step;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.consumers.JobReport.Activity;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest.Reply;
+import dev.rumor.client.consumers.RestartRequest.Step;
 import dev.rumor.client.text.Quantity;
 import java.util.Optional;
 import java.util.Set;

@@ -1,13 +1,15 @@
 package dev.rumor.client.jobs;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
 import dev.rumor.client.ClientIdentity;
-import dev.rumor.client.ClientProcess;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -77,8 +79,8 @@ final class ProblemReport {
     private WatchReporter newReporter() {
         WatchReporter reporter = new WatchReporter(job, () -> problem);
         description.ifPresent(each -> {
-            reporter.setProcess(process);
-            reporter.describeJob(each.with(JobReport.Result.of("", problem)));
+            ACCESS.setProcess(reporter, process);
+            ACCESS.describeJob(reporter, each.with(JobReport.Result.of("", problem)));
         });
         return reporter;
     }

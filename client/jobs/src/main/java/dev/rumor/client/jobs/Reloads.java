@@ -12,7 +12,7 @@ interface Reloads extends AutoCloseable {
         private static final long serialVersionUID = 1;
     }
 
-    /// @param change see [dev.rumor.client.RestartRequest#change]
+    /// @param change see [dev.rumor.client.consumers.RestartRequest#change]
     default void beginUpdate(String change) {}
 
     /// Whether the job can reload without [#awaitTurn].

@@ -1,7 +1,7 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.JobReport.Activity;
 import dev.rumor.client.WatchReporter;
+import dev.rumor.client.consumers.JobReport.Activity;
 import org.jspecify.annotations.NullMarked;
 
 /// The reloads of a job without `restarts`. The daemon learns of them, so that a rollout lets the health checks

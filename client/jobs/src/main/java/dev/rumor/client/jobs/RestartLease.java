@@ -1,11 +1,12 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest;
-import dev.rumor.client.RestartRequest.Step;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
+import dev.rumor.client.consumers.RestartRequest.Step;
+import dev.rumor.client.consumers.SidecarRequests;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -65,8 +66,8 @@ final class RestartLease implements PacedReloads.Daemon {
         try {
             RumorClient open = client == null ? node.connect() : client;
             client = open;
-            RestartRequest.Reply reply =
-                    open.restart(new RestartRequest(job.name(), JobList.directoryOf(job), pacing, change, step, since));
+            RestartRequest.Reply reply = new SidecarRequests(open)
+                    .restart(new RestartRequest(job.name(), JobList.directoryOf(job), pacing, change, step, since));
             mustRepeat = step != Step.DONE;
             staysConnected = mustRepeat;
             return reply;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.LocalHost;
-import dev.rumor.client.Pacing;
 import dev.rumor.client.cli.files.FileLayout.Rule;
+import dev.rumor.client.consumers.Pacing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

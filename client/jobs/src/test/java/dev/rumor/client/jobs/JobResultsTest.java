@@ -3,13 +3,13 @@ package dev.rumor.client.jobs;
 import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyWrites;
+import dev.rumor.client.consumers.JobReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

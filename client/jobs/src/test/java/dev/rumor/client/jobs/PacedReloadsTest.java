@@ -3,12 +3,12 @@ package dev.rumor.client.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.client.JobReport.Activity;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest.Reply;
-import dev.rumor.client.RestartRequest.Step;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.consumers.JobReport.Activity;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest.Reply;
+import dev.rumor.client.consumers.RestartRequest.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.client.Attempt;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.consumers.Attempt;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.entries.SavedAttempt;
 import java.time.Duration;

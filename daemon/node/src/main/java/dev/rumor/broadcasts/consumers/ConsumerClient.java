@@ -1,7 +1,7 @@
 package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.api.ConsumerConnection;
-import dev.rumor.client.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -4,8 +4,6 @@ import static dev.rumor.client.internal.Results.RESULTS;
 
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
-import dev.rumor.client.Attempt;
-import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
@@ -13,6 +11,8 @@ import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.consumers.Attempt;
+import dev.rumor.client.consumers.ConsumerAck;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.Quantity;

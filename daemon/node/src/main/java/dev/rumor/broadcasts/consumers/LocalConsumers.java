@@ -2,12 +2,12 @@ package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
-import dev.rumor.client.Attempt;
-import dev.rumor.client.ClientProcess;
-import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.JobFiles;
+import dev.rumor.client.consumers.Attempt;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ConsumerAck;
+import dev.rumor.client.consumers.JobFiles;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.records.LogHolder;
 import dev.rumor.host.records.ReadableLogs;

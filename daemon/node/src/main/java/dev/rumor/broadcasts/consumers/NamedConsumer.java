@@ -1,9 +1,9 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.proto.client.v2.ConsumersReply;

@@ -1,6 +1,6 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.client.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.wire.entries.SavedProcess;
 import java.util.Locale;
 

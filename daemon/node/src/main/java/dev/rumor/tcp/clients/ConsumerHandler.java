@@ -1,7 +1,7 @@
 package dev.rumor.tcp.clients;
 
 import dev.rumor.api.ConsumerStream;
-import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.wire.clients.Request;
 import dev.rumor.wire.frame.Framing;
 import org.jspecify.annotations.NullMarked;

@@ -1,14 +1,14 @@
 package dev.rumor.wire.clients;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
-import dev.rumor.client.JobFiles;
-import dev.rumor.client.JobMessages;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
-import dev.rumor.client.Pacing;
-import dev.rumor.client.RestartRequest;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.JobFiles;
+import dev.rumor.client.consumers.JobMessages;
+import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
 import dev.rumor.proto.client.v2.AwaitJobsRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.JobsRequest;

@@ -1,8 +1,8 @@
 package dev.rumor.wire.entries;
 
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.entries.v1.ConsumerValue;
 import dev.rumor.wire.frame.FieldLimits;

@@ -1,8 +1,8 @@
 package dev.rumor.wire.entries;
 
-import dev.rumor.client.JobMessages;
-import dev.rumor.client.JobReport;
-import dev.rumor.client.Pacing;
+import dev.rumor.client.consumers.JobMessages;
+import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.proto.entries.v1.JobValue;

@@ -1,8 +1,8 @@
 package dev.rumor.wire.entries;
 
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.entries.v1.ConsumerFile;
 import dev.rumor.protocol.log.Origin;

@@ -1,8 +1,5 @@
 package dev.rumor.wire.mapping;
 
-import dev.rumor.client.Attempt;
-import dev.rumor.client.ConsumerAck;
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
@@ -10,6 +7,9 @@ import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.consumers.Attempt;
+import dev.rumor.client.consumers.ConsumerAck;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptReply;

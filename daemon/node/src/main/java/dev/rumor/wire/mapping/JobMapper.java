@@ -1,11 +1,11 @@
 package dev.rumor.wire.mapping;
 
-import dev.rumor.client.JobFiles;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
-import dev.rumor.client.Pacing;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.RestartRequest;
+import dev.rumor.client.consumers.JobFiles;
+import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.client.v2.RestartReply;

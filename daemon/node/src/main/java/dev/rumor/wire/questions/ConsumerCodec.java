@@ -2,11 +2,11 @@ package dev.rumor.wire.questions;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.peer.v2.ConsumersQuery;
 import dev.rumor.proto.peer.v2.DismissQuery;

@@ -1,8 +1,8 @@
 package dev.rumor.wire.questions;
 
-import dev.rumor.client.ConsumerMessages;
-import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.peer.v2.JobsQuery;

@@ -9,11 +9,11 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param job unique on its host
 /// @param name of the job
-/// @param restarts see [dev.rumor.client.Pacing#restarts]
+/// @param restarts see [dev.rumor.client.consumers.Pacing#restarts]
 /// @param service in lower case
 /// @param instances the ids of those that the job restarts
 /// @param ticket orders the waiting jobs
-/// @param drain see [dev.rumor.client.Pacing#drain]
+/// @param drain see [dev.rumor.client.consumers.Pacing#drain]
 @NullMarked
 public record Turn(
         long job,

@@ -9,14 +9,15 @@ import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Handling;
 import dev.rumor.client.JobStatus;
-import dev.rumor.client.Pacing;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
+import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.consumers.RestartRequest;
+import dev.rumor.client.consumers.SidecarRequests;
 import dev.rumor.host.DropReason;
 import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
@@ -249,7 +250,8 @@ class UndecodableEntriesTest {
         var request = new RestartRequest("job", "/etc", pacing, "change", RestartRequest.Step.WAIT, Duration.ZERO);
 
         try (RumorClient client = TestJob.connect(good)) {
-            assertThat(client.restart(request).description()).isEqualTo("waiting for its turn: held by bad");
+            assertThat(new SidecarRequests(client).restart(request).description())
+                    .isEqualTo("waiting for its turn: held by bad");
         }
     }
 

@@ -3,7 +3,7 @@ package dev.rumor.wire.questions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.rumor.client.SentRecord;
+import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.proto.peer.v2.HandlingQuery;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.questions.ConsumerCodec.Inquiry;

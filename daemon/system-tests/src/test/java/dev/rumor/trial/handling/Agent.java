@@ -1,6 +1,6 @@
 package dev.rumor.trial.handling;
 
-import dev.rumor.client.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;

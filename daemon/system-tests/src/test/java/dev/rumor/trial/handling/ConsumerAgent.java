@@ -1,10 +1,13 @@
 package dev.rumor.trial.handling;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.security.OriginVerification;
 import java.util.Optional;
 
 /// A worker, or a sidecar like `rumor tail --exec`.
@@ -18,7 +21,12 @@ final class ConsumerAgent extends Agent {
     ConsumerAgent(Timeline timeline, Application application, RumorClient client) {
         super(timeline, application);
         ConsumerOptions options = ConsumerOptions.of(application.group.name(), application.group.name());
-        this.records = client.consume(process.isTemporary() ? options.temporary() : options, process, _ -> {});
+        this.records = ACCESS.consume(
+                client,
+                process.isTemporary() ? options.temporary() : options,
+                process,
+                OriginVerification.NONE,
+                _ -> {});
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.client.consumers.SidecarRequests;
 import dev.rumor.trial.handling.Application.Cause;
 import dev.rumor.trial.handling.Application.Group;
 import java.time.Duration;
@@ -98,7 +99,7 @@ final class Fleet implements AutoCloseable {
         if (agent != null) {
             if (application.group.form().hasSidecar() && !hosts.runRelease06()) {
                 waits.attempt(application.host, client -> {
-                    client.endProcess(agent.process);
+                    new SidecarRequests(client).endProcess(agent.process);
                     return true;
                 });
             }

@@ -1,13 +1,15 @@
 package dev.rumor.trial.handling;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
 import dev.rumor.client.Address;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
-import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.WatchReporter;
+import dev.rumor.client.consumers.JobReport;
 import dev.rumor.node.TestTimeout;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,15 +71,18 @@ final class JobAgent extends Agent {
     }
 
     private void report(JobReport.Result result) {
-        reporter.setProcess(process);
-        reporter.describeJob(new JobReport(false, 
-                "/jobs/" + name + ".toml",
-                "/live/" + name,
-                List.of(name + "/"),
-                List.of(),
-                result,
-                Optional.empty(),
-                JobReport.Activity.IDLE));
+        ACCESS.setProcess(reporter, process);
+        ACCESS.describeJob(
+                reporter,
+                new JobReport(
+                        false,
+                        "/jobs/" + name + ".toml",
+                        "/live/" + name,
+                        List.of(name + "/"),
+                        List.of(),
+                        result,
+                        Optional.empty(),
+                        JobReport.Activity.IDLE));
     }
 
     @Override

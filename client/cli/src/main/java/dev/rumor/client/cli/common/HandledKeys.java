@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.common;
 
-import static dev.rumor.client.ConsumerMessages.takeTurns;
+import static dev.rumor.client.consumers.ConsumerMessages.takeTurns;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;

@@ -1,8 +1,9 @@
 package dev.rumor.client.cli.common;
 
 import dev.rumor.client.ClientIdentity;
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.SidecarRequests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public record Sidecar(ClientProcess process, NodeOptions node) {
         CompletableFuture.runAsync(
                         () -> {
                             try (RumorClient client = node.connectOnce(ClientIdentity.INSPECTING)) {
-                                client.endProcess(process);
+                                new SidecarRequests(client).endProcess(process);
                             }
                         },
                         task -> {

@@ -1,9 +1,9 @@
 package dev.rumor.client.cli.watch;
 
-import dev.rumor.client.Acknowledger;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.consumers.Acknowledger;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.HostText;
 import dev.rumor.client.text.Quantity;

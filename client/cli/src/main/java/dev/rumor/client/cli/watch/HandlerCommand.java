@@ -1,8 +1,8 @@
 package dev.rumor.client.cli.watch;
 
-import dev.rumor.client.Attempt;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
+import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.time.Duration;

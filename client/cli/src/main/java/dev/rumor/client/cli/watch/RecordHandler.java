@@ -1,12 +1,12 @@
 package dev.rumor.client.cli.watch;
 
-import dev.rumor.client.Acknowledger;
-import dev.rumor.client.Attempt;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.WorkGate;
+import dev.rumor.client.consumers.Acknowledger;
+import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.text.Quantity;
 import java.time.Clock;
 import java.time.Duration;

@@ -4,12 +4,12 @@ import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.Attempt;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.security.TrustedOrigins;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,11 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.Outcome;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RecordRange;
 import org.jspecify.annotations.NullMarked;
 
 /// The outcome of consecutive records, or of a gap, on its way to the node.
-///
-/// This class is internal, and can change in any release.
 @NullMarked
 public record ConsumerAck(RecordRange records, Outcome outcome) {
 

@@ -1,10 +1,15 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.Outcome;
+import dev.rumor.client.ReadEvent;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RecordRange;
 import dev.rumor.client.wire.CursorTracker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -14,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks the order of the acknowledgements of one connection, and sends them in batches. One request is unanswered at
 /// a time. Any thread can use it.
-///
-/// This class is internal, and can change in any release.
 @NullMarked
 public final class Acknowledger {
 
@@ -88,8 +91,8 @@ public final class Acknowledger {
 
     /// Ignores an event that is acknowledged already, or that an earlier connection has delivered.
     public void acknowledge(ReadEvent event, Outcome outcome) {
-        RecordRange records = records(Arguments.required(event, "event"));
-        if (add(records.first(), records.last(), Arguments.required(outcome, "outcome"))) {
+        RecordRange records = records(Objects.requireNonNull(event, "event"));
+        if (add(records.first(), records.last(), Objects.requireNonNull(outcome, "outcome"))) {
             sendNext();
         }
     }

@@ -1,5 +1,6 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.RecordId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -7,8 +8,6 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The settings and the last result of a job, see [WatchReporter#describeJob].
-///
-/// This class is internal, and can change in any release.
 ///
 /// @param isWatch whether it is a watch with a name, which is a temporary job without files
 /// @param file the absolute path of the job file; empty for a watch

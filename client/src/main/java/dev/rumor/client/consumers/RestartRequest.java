@@ -1,4 +1,4 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
 import java.time.Duration;
 import java.util.Locale;
@@ -6,8 +6,6 @@ import org.jspecify.annotations.NullMarked;
 
 /// The current step of a job that restarts its program in turns. A request has the whole state of the job, so a daemon
 /// can continue after its own restart.
-///
-/// This class is internal, and can change in any release.
 ///
 /// @param directory identifies the job, together with its name
 /// @param change the same on all hosts that apply the same write

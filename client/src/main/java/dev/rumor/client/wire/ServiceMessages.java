@@ -1,7 +1,11 @@
-package dev.rumor.client;
+package dev.rumor.client.wire;
 
-import dev.rumor.client.wire.OlderServices;
-import dev.rumor.client.wire.RequestLimits;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.TaggedAddress;
 import dev.rumor.proto.client.v2.AddressSpec;
 import dev.rumor.proto.client.v2.CheckSpec;
 import dev.rumor.proto.client.v2.CheckUpdate;
@@ -14,13 +18,13 @@ import org.jspecify.annotations.NullMarked;
 
 /// Converts the definitions of instances and checks.
 ///
-/// This class is internal, and can change in any release. The catalogue uses the same messages.
+/// The catalogue uses the same messages.
 @NullMarked
 public final class ServiceMessages {
 
     private ServiceMessages() {}
 
-    static ServiceSpec toProtobuf(ServiceDefinition service) {
+    public static ServiceSpec toProtobuf(ServiceDefinition service) {
         ServiceSpec.Builder spec = encodeWithoutChecks(service);
         service.checks().forEach(check -> spec.addChecks(toProtobuf(check)));
         return spec.build();
@@ -62,7 +66,7 @@ public final class ServiceMessages {
                 .withTagOverride(spec.getTagOverride());
     }
 
-    static CheckSpec toProtobuf(CheckDefinition check) {
+    public static CheckSpec toProtobuf(CheckDefinition check) {
         CheckSpec.Builder spec = switch (check.kind()) {
             case HTTP -> CheckSpec.newBuilder().setHttp(check.target());
             case TCP -> CheckSpec.newBuilder().setTcp(check.target());
@@ -94,7 +98,7 @@ public final class ServiceMessages {
                 .build();
     }
 
-    static CheckUpdate update(String id, CheckStatus status, String output) {
+    public static CheckUpdate update(String id, CheckStatus status, String output) {
         return CheckUpdate.newBuilder()
                 .setId(id)
                 .setStatus(status.label())
@@ -102,7 +106,7 @@ public final class ServiceMessages {
                 .build();
     }
 
-    static MaintenanceChange maintenance(String id, boolean isEnabled, String reason) {
+    public static MaintenanceChange maintenance(String id, boolean isEnabled, String reason) {
         return MaintenanceChange.newBuilder()
                 .setId(id)
                 .setEnabled(isEnabled)

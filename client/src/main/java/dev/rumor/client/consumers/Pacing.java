@@ -1,11 +1,10 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.ServiceLimits;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
 /// The settings of a job that restarts its program in turns, see `docs/guides/restarts.md`.
-///
-/// This class is internal, and can change in any release.
 ///
 /// @param restarts the name of a service, or the id of an instance
 /// @param limit see [#parseLimit]

@@ -1,4 +1,4 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
 import java.util.List;
 import java.util.Optional;
@@ -6,8 +6,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// The files from which one `rumor apply` has read its jobs, see [RumorClient#retainJobs].
-///
-/// This class is internal, and can change in any release.
 ///
 /// @param path the absolute path of a job file, or of a directory of them
 @NullMarked

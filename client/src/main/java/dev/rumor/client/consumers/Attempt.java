@@ -1,12 +1,12 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.Outcome;
+import dev.rumor.client.RecordRange;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// One run of a command for a record or a gap; see `AttemptRequest` in client.proto.
-///
-/// This class is internal, and can change in any release.
 ///
 /// @param runner identifies the object that runs the command
 /// @param number from 1

@@ -1,11 +1,10 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.RecordId;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 
 /// Describes a broadcast, so that its sender can wait for the consumers after the log has deleted the record.
-///
-/// This class is internal, and can change in any release.
 @NullMarked
 public record SentRecord(RecordId id, String topic, int checksum) {
 

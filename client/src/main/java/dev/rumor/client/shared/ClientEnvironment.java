@@ -1,5 +1,9 @@
-package dev.rumor.client;
+package dev.rumor.client.shared;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
+import dev.rumor.client.Address;
+import dev.rumor.client.Credentials;
 import dev.rumor.client.security.LocalTokens;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.UserText;
@@ -13,8 +17,6 @@ import org.jspecify.annotations.NullMarked;
 
 /// Finds the daemon and the credentials in the variables of a process, for commands and for Java programs. The names
 /// differ from those of the daemon, because both can run in the same environment.
-///
-/// This class is internal, and can change in any release.
 ///
 /// @param chosen the values of a command line, by the name of their variable
 @NullMarked
@@ -52,7 +54,7 @@ public record ClientEnvironment(Map<String, String> variables, Map<String, Strin
         if (hasToken) {
             return Credentials.token(UserText.path(file(TOKEN)));
         }
-        return Credentials.local(() -> LocalTokens.find(variables));
+        return ACCESS.localCredentials(() -> LocalTokens.find(variables));
     }
 
     /// Contains at least one address.

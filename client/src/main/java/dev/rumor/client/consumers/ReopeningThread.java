@@ -1,5 +1,7 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RumorException;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

@@ -1,6 +1,13 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.JobStatus;
+import dev.rumor.client.Outcome;
+import dev.rumor.client.RecordRange;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptReply;
 import dev.rumor.proto.client.v2.AttemptRequest;
@@ -17,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Encodes the requests about consumers, and decodes their replies.
 ///
-/// This class is internal, and can change in any release. Members use the same replies among each other.
+/// Members use the same replies among each other.
 @NullMarked
 public final class ConsumerMessages {
 
@@ -33,7 +40,7 @@ public final class ConsumerMessages {
                 && Set.of(State.HANDLED, State.WAITING, State.RESTARTING).containsAll(states);
     }
 
-    static ReadRequest.Builder toProtobuf(
+    public static ReadRequest.Builder toProtobuf(
             ConsumerOptions options, ClientProcess process, long connection, boolean resumes) {
         ReadRequest.Builder request = ReadRequest.newBuilder()
                 .setAfter(options.from())
@@ -49,7 +56,7 @@ public final class ConsumerMessages {
         return request;
     }
 
-    static ClientRequest.Builder toProtobuf(
+    public static ClientRequest.Builder toProtobuf(
             String consumer, long process, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
         AcknowledgeRequest.Builder request = AcknowledgeRequest.newBuilder()
                 .setConsumer(consumer)
@@ -69,7 +76,7 @@ public final class ConsumerMessages {
                 .setText(outcome.map(Outcome::text).orElse(""));
     }
 
-    static ClientRequest.Builder toProtobuf(String consumer, long process, long connection, Attempt attempt) {
+    public static ClientRequest.Builder toProtobuf(String consumer, long process, long connection, Attempt attempt) {
         return ClientRequest.newBuilder()
                 .setAttempt(AttemptRequest.newBuilder()
                         .setConsumer(consumer)
@@ -80,7 +87,7 @@ public final class ConsumerMessages {
                         .setNumber(attempt.number()));
     }
 
-    static Attempt.Answer fromProtobuf(AttemptReply reply) {
+    public static Attempt.Answer fromProtobuf(AttemptReply reply) {
         return new Attempt.Answer(
                 parse(reply.getState(), Attempt.State.UNKNOWN),
                 reply.getNumber(),
@@ -89,11 +96,15 @@ public final class ConsumerMessages {
     }
 
     public static List<ConsumerResult> fromProtobuf(HandlingReply reply) {
-        return reply.getResultsList().stream().map(ConsumerResult::new).toList();
+        return reply.getResultsList().stream()
+                .map(each -> Wrapping.wrap(ConsumerResult.class, each))
+                .toList();
     }
 
     public static List<ConsumerStatus> fromProtobuf(ConsumersReply reply) {
-        return reply.getConsumersList().stream().map(ConsumerStatus::new).toList();
+        return reply.getConsumersList().stream()
+                .map(each -> Wrapping.wrap(ConsumerStatus.class, each))
+                .toList();
     }
 
     /// Returns the name of a consumer, or that of a job with its prefix.

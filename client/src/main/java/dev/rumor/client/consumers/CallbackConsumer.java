@@ -1,5 +1,11 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.Outcome;
+import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.RunningConsumer;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -7,10 +13,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// Passes the events of a consumer to the application, and acknowledges each one after its call.
-///
-/// This class is internal, and can change in any release.
 @NullMarked
 public final class CallbackConsumer extends ReopeningThread<RecordConsumer> implements RunningConsumer {
+
+    /// A consumer that learns only after its start whether it has missed records.
+    public interface Settling {
+        boolean isSettled();
+    }
 
     private final Function<Consumer<String>, RecordConsumer> opener;
     private final Consumer<ReceivedRecord> onRecord;
@@ -91,7 +100,7 @@ public final class CallbackConsumer extends ReopeningThread<RecordConsumer> impl
     public boolean isConnected() {
         try {
             return source().filter(RecordConsumer::isConnected)
-                            .filter(each -> !(each instanceof RemoteConsumer remote) || remote.isSettled())
+                            .filter(each -> !(each instanceof Settling remote) || remote.isSettled())
                             .isPresent()
                     && !hasGap
                     && !isOutOfContact;

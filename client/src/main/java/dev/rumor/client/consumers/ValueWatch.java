@@ -1,5 +1,12 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.Outcome;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.WatchedValues;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import java.util.Collections;
@@ -14,8 +21,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// Collects the changes of a watch with a name, and shows them together when the application has accepted them.
-///
-/// This class is internal, and can change in any release.
 @NullMarked
 public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> implements WatchedValues {
 

@@ -1,5 +1,7 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
+import dev.rumor.client.JobStatus;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.proto.client.v2.AwaitJobsRequest;
 import dev.rumor.proto.client.v2.JobsReply;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Encodes the requests about jobs, and decodes their replies.
 ///
-/// This class is internal, and can change in any release. Members use the same replies among each other.
+/// Members use the same replies among each other.
 @NullMarked
 public final class JobMessages {
 
@@ -21,7 +23,7 @@ public final class JobMessages {
 
     private JobMessages() {}
 
-    static dev.rumor.proto.client.v2.JobReport toProtobuf(JobReport job) {
+    public static dev.rumor.proto.client.v2.JobReport toProtobuf(JobReport job) {
         var report = dev.rumor.proto.client.v2.JobReport.newBuilder()
                 .setWatch(job.isWatch())
                 .setFile(job.file())
@@ -57,7 +59,7 @@ public final class JobMessages {
                 .build();
     }
 
-    static dev.rumor.proto.client.v2.RestartRequest toProtobuf(RestartRequest request) {
+    public static dev.rumor.proto.client.v2.RestartRequest toProtobuf(RestartRequest request) {
         return dev.rumor.proto.client.v2.RestartRequest.newBuilder()
                 .setJob(request.job())
                 .setDirectory(request.directory())
@@ -68,7 +70,7 @@ public final class JobMessages {
                 .build();
     }
 
-    static dev.rumor.proto.client.v2.RestartRequest toProtobuf(String listedService, Pacing pacing) {
+    public static dev.rumor.proto.client.v2.RestartRequest toProtobuf(String listedService, Pacing pacing) {
         return dev.rumor.proto.client.v2.RestartRequest.newBuilder()
                 .setListedService(listedService)
                 .setPacing(toProtobuf(pacing))
@@ -81,7 +83,7 @@ public final class JobMessages {
 
     /// A source of a job is a folder, so one key can stand for the others in its folder, except for a manifest. Too
     /// many folders become their common prefix, which can select more jobs.
-    static AwaitJobsRequest.Builder toProtobuf(Collection<String> keys) {
+    public static AwaitJobsRequest.Builder toProtobuf(Collection<String> keys) {
         TreeMap<String, String> byFolder = new TreeMap<>();
         for (String key : keys) {
             boolean standsAlone = keys.size() <= MAX_KEYS || ManifestKey.matches(key);
@@ -99,7 +101,7 @@ public final class JobMessages {
         return one.substring(0, one.lastIndexOf('/', length < 0 ? one.length() : length - 1) + 1);
     }
 
-    static RetainJobsRequest toProtobuf(JobFiles files) {
+    public static RetainJobsRequest toProtobuf(JobFiles files) {
         RetainJobsRequest.Builder request = RetainJobsRequest.newBuilder().setPath(files.path());
         for (JobFiles.Definition each : files.definitions()) {
             RetainJobsRequest.Job.Builder job =
@@ -109,11 +111,15 @@ public final class JobMessages {
         return request.build();
     }
 
-    static List<JobStatus> fromProtobuf(JobsReply reply) {
-        return reply.getJobsList().stream().map(JobStatus::new).toList();
+    public static List<JobStatus> fromProtobuf(JobsReply reply) {
+        return reply.getJobsList().stream()
+                .map(each -> Wrapping.wrap(JobStatus.class, each))
+                .toList();
     }
 
     public static Optional<JobStatus.Change> installed(JobsReply.Job job) {
-        return job.hasInstalled() ? Optional.of(new JobStatus.Change(job.getInstalled())) : Optional.empty();
+        return job.hasInstalled()
+                ? Optional.of(Wrapping.wrap(JobStatus.Change.class, job.getInstalled()))
+                : Optional.empty();
     }
 }

@@ -1,12 +1,10 @@
-package dev.rumor.client;
+package dev.rumor.client.consumers;
 
 import dev.rumor.proto.client.v2.ProcessSpec;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
 
 /// The process that runs a consumer or a job; see `ProcessSpec` in client.proto.
-///
-/// This class is internal, and can change in any release.
 ///
 /// @param place empty unless the process is a sidecar
 @NullMarked
@@ -26,7 +24,7 @@ public record ClientProcess(long id, String place, boolean isTemporary) {
         return new ClientProcess(process.getId(), process.getPlace(), process.getTemporary());
     }
 
-    ProcessSpec toProtobuf() {
+    public ProcessSpec toProtobuf() {
         return ProcessSpec.newBuilder()
                 .setId(id)
                 .setPlace(place)
