@@ -26,11 +26,9 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.cluster.Contact;
 import dev.rumor.state.cluster.DeletionWarnings;
-import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
@@ -423,16 +421,6 @@ public final class KeyValues implements KeyHealth {
             }
             return remains;
         });
-    }
-
-    /// Raises a lower cluster version with a record that changes no key.
-    public void raiseVersion(ClusterVersion needed, Callback<Void> callback) {
-        if (node.status().clusterVersion().isBefore(needed)) {
-            Callback<Acknowledgement> stored = Callback.of(_ -> callback.succeeded(null), callback::failed);
-            writer.append(replica.prepare(List.of(), Attributes.NONE), needed, stored);
-        } else {
-            callback.succeeded(null);
-        }
     }
 
     KeyWriter writer() {

@@ -13,7 +13,6 @@ import dev.rumor.host.records.RequestHandler;
 import dev.rumor.keys.history.Authorship;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -99,7 +98,7 @@ final class KeyWriter {
                     ErrorCode.NOT_READY, "the disk of this node hangs: it does not finish saving the keys"));
             return () -> {};
         }
-        return append(replica.prepare(drafts, by.attributes()), ClusterVersion.LOWEST, by, wait, callback);
+        return append(replica.prepare(drafts, by.attributes()), by, wait, callback);
     }
 
     /// Appends a record of the replica, for which no client waits.
@@ -109,22 +108,16 @@ final class KeyWriter {
 
     /// The callback succeeds when the map has applied the record.
     void append(Preparation prepared, Callback<Acknowledgement> callback) {
-        append(prepared, ClusterVersion.LOWEST, callback);
-    }
-
-    /// @param needed the node raises the cluster version to this one, or refuses the record
-    void append(Preparation prepared, ClusterVersion needed, Callback<Acknowledgement> callback) {
-        append(prepared, needed, Authorship.NONE, Wait.local(), callback);
+        append(prepared, Authorship.NONE, Wait.local(), callback);
     }
 
     /// The event loop passes the records to the node in the order in which they were prepared, and not while the node
     /// handles an event.
-    Runnable append(
-            Preparation prepared, ClusterVersion needed, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+    Runnable append(Preparation prepared, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         switch (prepared) {
             case Preparation.Ready(StateRecord record) ->
-                loop.execute(() -> cancel.complete(broadcast(record, encode(record, needed, by), wait, callback)));
+                loop.execute(() -> cancel.complete(broadcast(record, encode(record, by), wait, callback)));
             case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
             case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
         }
@@ -174,10 +167,10 @@ final class KeyWriter {
     }
 
     /// The author and the message do not count towards the size limit.
-    private Run.Draft encode(StateRecord record, ClusterVersion needed, Authorship by) {
+    private Run.Draft encode(StateRecord record, Authorship by) {
         Run.Draft plain = RecordCodec.draft(record, by.label());
-        Run.Draft draft = new Run.Draft(
-                plain.records(), plain.clusterVersion().max(needed), replica.freesSpace(record), plain.isInternal());
+        Run.Draft draft =
+                new Run.Draft(plain.records(), plain.clusterVersion(), replica.freesSpace(record), plain.isInternal());
         long added = by.encodedBytes();
         return added == 0 ? draft : RecordCodec.allowing(limits.maxValueBytes() + added, draft);
     }

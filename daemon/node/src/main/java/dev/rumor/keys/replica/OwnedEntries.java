@@ -12,7 +12,6 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -316,13 +315,7 @@ public final class OwnedEntries {
 
     private CompletableFuture<?> append(List<Draft> drafts, Wait wait) {
         CompletableFuture<Acknowledgement> result = new CompletableFuture<>();
-        keys.writer()
-                .append(
-                        replica.prepare(drafts, Attributes.NONE),
-                        ClusterVersion.LOWEST,
-                        Authorship.NONE,
-                        wait,
-                        completing(result));
+        keys.writer().append(replica.prepare(drafts, Attributes.NONE), Authorship.NONE, wait, completing(result));
         return result;
     }
 
