@@ -218,7 +218,7 @@ final class ConsumerLink implements AutoCloseable {
     }
 
     synchronized ReadEvent next(boolean allowsSuffix) {
-        return acknowledger.delivered(RecordReader.pass(position, events.next(), allowsSuffix));
+        return acknowledger.delivered(position.pass(events.next(), allowsSuffix));
     }
 
     /// The cursor before the events that the application has not acknowledged.

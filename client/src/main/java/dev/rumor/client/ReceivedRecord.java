@@ -15,12 +15,14 @@ public final class ReceivedRecord extends ResultValue {
     private final String topic;
     private final byte[] payload;
     private final Instant time;
+    private final String originKey;
 
-    ReceivedRecord(RecordId id, String topic, byte[] payload, Instant time) {
+    ReceivedRecord(RecordId id, String topic, byte[] payload, Instant time, String originKey) {
         this.id = id;
         this.topic = topic;
         this.payload = payload;
         this.time = time;
+        this.originKey = originKey;
     }
 
     public RecordId id() {
@@ -42,6 +44,12 @@ public final class ReceivedRecord extends ResultValue {
         return time;
     }
 
+    /// The verified public key of the origin, for a reader that trusts only some keys. Empty for each other reader, and
+    /// if the key is unknown.
+    public String originKey() {
+        return originKey;
+    }
+
     /// The payload as text; empty if the payload is not valid UTF-8.
     public Optional<String> text() {
         return Utf8.decode(payload);
@@ -54,6 +62,6 @@ public final class ReceivedRecord extends ResultValue {
 
     @Override
     List<Object> content() {
-        return List.of(id, topic, ByteBuffer.wrap(payload), time);
+        return List.of(id, topic, ByteBuffer.wrap(payload), time, originKey);
     }
 }

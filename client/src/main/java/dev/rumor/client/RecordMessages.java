@@ -69,14 +69,14 @@ final class RecordMessages {
         return new Receipts(reply.getStored(), reply.getActive(), List.copyOf(reply.getMissingList()));
     }
 
-    /// The records and the gap, with empty cursors; see [RecordReader#pass].
+    /// The records and the gap, with empty cursors; see [dev.rumor.client.wire.CursorTracker#pass].
     static List<ReadEvent> steps(ReadReply reply) {
         List<ReadEvent> steps = new ArrayList<>();
         for (ReadRecord each : reply.getRecordsList()) {
-            steps.add(new ReadEvent.Received(fromProtobuf(each), "", key(reply, steps.size())));
+            steps.add(new ReadEvent.Received(fromProtobuf(each, key(reply, steps.size())), ""));
         }
         if (reply.hasGap()) {
-            steps.add(new ReadEvent.Gap(fromProtobuf(reply.getGap()), "", key(reply, steps.size())));
+            steps.add(new ReadEvent.Gap(fromProtobuf(reply.getGap(), key(reply, steps.size())), ""));
         }
         return steps;
     }
@@ -85,15 +85,16 @@ final class RecordMessages {
         return index < reply.getKeysCount() ? reply.getKeys(index) : "";
     }
 
-    private static ReceivedRecord fromProtobuf(ReadRecord record) {
+    private static ReceivedRecord fromProtobuf(ReadRecord record, String originKey) {
         return new ReceivedRecord(
                 new RecordId(record.getOrigin(), record.getNumber()),
                 record.getTopic(),
                 record.getPayload().toByteArray(),
-                Instant.ofEpochMilli(record.getTimeMs()));
+                Instant.ofEpochMilli(record.getTimeMs()),
+                originKey);
     }
 
-    private static RecordRange fromProtobuf(Gap gap) {
-        return new RecordRange(new RecordId(gap.getOrigin(), gap.getFrom()), gap.getTo());
+    private static RecordRange fromProtobuf(Gap gap, String originKey) {
+        return new RecordRange(new RecordId(gap.getOrigin(), gap.getFrom()), gap.getTo(), originKey);
     }
 }

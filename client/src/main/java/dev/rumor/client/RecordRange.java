@@ -5,7 +5,12 @@ package dev.rumor.client;
 ///
 /// @param first the id of the first record
 /// @param last the number of the last record
-public record RecordRange(RecordId first, long last) {
+/// @param originKey as [ReceivedRecord#originKey]
+public record RecordRange(RecordId first, long last, String originKey) {
+
+    public RecordRange(RecordId first, long last) {
+        this(first, last, "");
+    }
 
     @Override
     public String toString() {

@@ -101,18 +101,7 @@ final class RecordReader implements AutoCloseable {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        return pass(position, events.next(), allowsSuffix);
-    }
-
-    /// Advances the position, and returns the event with its cursor.
-    static ReadEvent pass(CursorTracker position, ReadEvent step, boolean allowsSuffix) {
-        if (step instanceof ReadEvent.Received received) {
-            RecordId id = received.record().id();
-            return new ReadEvent.Received(
-                    received.record(), position.pass(id.origin(), id.number(), allowsSuffix), step.originKey());
-        }
-        RecordRange gap = ((ReadEvent.Gap) step).records();
-        return new ReadEvent.Gap(gap, position.pass(gap.first().origin(), gap.last(), allowsSuffix), step.originKey());
+        return position.pass(events.next(), allowsSuffix);
     }
 
     /// Closing the stream closes this reader.

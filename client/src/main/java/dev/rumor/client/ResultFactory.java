@@ -28,17 +28,7 @@ final class ResultFactory implements Results {
 
     @Override
     public ReceivedRecord record(RecordId id, String topic, byte[] payload, Instant time) {
-        return new ReceivedRecord(id, topic, payload, time);
-    }
-
-    @Override
-    public ReadEvent.Received received(ReceivedRecord record, String cursor, String originKey) {
-        return new ReadEvent.Received(record, cursor, originKey);
-    }
-
-    @Override
-    public ReadEvent.Gap gap(RecordRange records, String cursor, String originKey) {
-        return new ReadEvent.Gap(records, cursor, originKey);
+        return new ReceivedRecord(id, topic, payload, time, "");
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -302,6 +303,10 @@ public final class FakeDaemon implements AutoCloseable {
                 .setPayload(payload)
                 .setTimeMs(TIME_MILLIS)
                 .build();
+    }
+
+    public static ReceivedRecord received(RecordId id, String topic, byte[] payload, Instant time, String originKey) {
+        return new ReceivedRecord(id, topic, payload, time, originKey);
     }
 
     public static ClientReply.Builder batch(ReadRecord record) {

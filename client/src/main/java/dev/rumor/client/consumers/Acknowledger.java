@@ -85,7 +85,10 @@ public final class Acknowledger {
     /// The records that an acknowledgement of this event covers.
     public static RecordRange records(ReadEvent event) {
         return event instanceof ReadEvent.Received received
-                ? new RecordRange(received.record().id(), received.record().id().number())
+                ? new RecordRange(
+                        received.record().id(),
+                        received.record().id().number(),
+                        received.record().originKey())
                 : ((ReadEvent.Gap) event).records();
     }
 

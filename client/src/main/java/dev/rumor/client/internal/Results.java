@@ -17,11 +17,9 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Purged;
-import dev.rumor.client.ReadEvent;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.RecordRange;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.SchemaReport;
@@ -50,10 +48,6 @@ public interface Results {
     Receipts receipts(int stored, int active, List<String> missing);
 
     ReceivedRecord record(RecordId id, String topic, byte[] payload, Instant time);
-
-    ReadEvent.Received received(ReceivedRecord record, String cursor, String originKey);
-
-    ReadEvent.Gap gap(RecordRange records, String cursor, String originKey);
 
     default ConsumerResult result(String host, String name, ConsumerResult.State state, String description) {
         return Wrapping.wrap(

@@ -1,10 +1,7 @@
 package dev.rumor.api;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
-import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.wire.CursorTracker;
 import java.util.List;
@@ -27,24 +24,13 @@ public record RecordBatch(String startCursor, List<ReceivedRecord> records, Opti
     /// cursors together can be large.
     public Stream<ReadEvent> events() {
         CursorTracker position = new CursorTracker(startCursor);
-        return steps().map(each -> pass(position, each, false));
+        return steps().map(each -> position.pass(each, false));
     }
 
-    /// The records and the gap, with empty cursors; see [#pass].
+    /// The records and the gap, with empty cursors; see [CursorTracker#pass].
     public Stream<ReadEvent> steps() {
         return Stream.concat(
-                records.stream().map(each -> RESULTS.received(each, "", "")),
-                gap.stream().map(each -> RESULTS.gap(each, "", "")));
-    }
-
-    /// Returns an event of [#steps] with the result of [CursorTracker#pass].
-    public static ReadEvent pass(CursorTracker position, ReadEvent step, boolean allowsSuffix) {
-        if (step instanceof ReadEvent.Received received) {
-            RecordId id = received.record().id();
-            return RESULTS.received(
-                    received.record(), position.pass(id.origin(), id.number(), allowsSuffix), step.originKey());
-        }
-        RecordRange gap = ((ReadEvent.Gap) step).records();
-        return RESULTS.gap(gap, position.pass(gap.first().origin(), gap.last(), allowsSuffix), step.originKey());
+                records.stream().map(each -> new ReadEvent.Received(each, "")),
+                gap.stream().map(each -> new ReadEvent.Gap(each, "")));
     }
 }

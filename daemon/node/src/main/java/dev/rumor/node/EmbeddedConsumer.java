@@ -132,7 +132,7 @@ final class EmbeddedConsumer implements RecordConsumer {
         if (!events.hasNext() && !hasNext()) {
             throw new NoSuchElementException();
         }
-        return link.acknowledger.delivered(RecordBatch.pass(position, events.next(), allowsSuffix));
+        return link.acknowledger.delivered(position.pass(events.next(), allowsSuffix));
     }
 
     @Override

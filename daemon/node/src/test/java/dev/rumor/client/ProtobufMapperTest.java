@@ -50,7 +50,7 @@ class ProtobufMapperTest {
 
     @Test
     void convertsBatchesOfRecords() {
-        ReceivedRecord record = new ReceivedRecord(ID, "topic", new byte[] {0, -1}, TIME);
+        ReceivedRecord record = new ReceivedRecord(ID, "topic", new byte[] {0, -1}, TIME, "");
         RecordRange gap = new RecordRange(new RecordId("n2~000007", 1), 3);
         RecordBatch batch = new RecordBatch("rumor/0000000", List.of(record), Optional.of(gap), true);
         ReadReply reply = ProtobufMapper.toProtobuf(batch);

@@ -105,7 +105,7 @@ final class RecentEvents {
                 batch = next.join();
                 add(batch.records());
                 position.update(batch.startCursor());
-                batch.steps().forEach(each -> RecordBatch.pass(position, each, true));
+                batch.steps().forEach(each -> position.pass(each, true));
             } while (!batch.isLast());
         }
     }

@@ -41,8 +41,7 @@ final class ConsumerLines {
                 ? List.of(Piece.of(new JsonObject().put("current", true) + "\n"))
                 : batch.isEmpty() ? List.of(Piece.of("\n")) : List.of();
         return new Part(
-                () -> Stream.concat(
-                                batch.steps().map(each -> line(RecordBatch.pass(position, each, true))), last.stream())
+                () -> Stream.concat(batch.steps().map(each -> line(position.pass(each, true))), last.stream())
                         .iterator(),
                 batch.isEmpty() ? 0 : RecordEndpoint.bytes(batch),
                 false);

@@ -155,7 +155,7 @@ final class RecordEndpoint {
             }
             return new Part(
                     () -> batch.steps()
-                            .map(each -> piece(RecordBatch.pass(position, each, usesSuffixes)))
+                            .map(each -> piece(position.pass(each, usesSuffixes)))
                             .iterator(),
                     bytes(batch),
                     batch.isLast());

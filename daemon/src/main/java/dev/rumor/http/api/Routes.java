@@ -112,10 +112,10 @@ public final class Routes {
                 Route.write("PUT", "/v1/keys/**", node.maxPayload(), keys::set, setParameters),
                 Route.write("DELETE", "/v1/keys/**", 0, keys::delete, "wait", "within", "message", "author"),
                 Route.get("/v1/records", records::records, "after", "topic", "topics", "limit", "suffixes"),
-                Route.get("/v1/records/*/*", records::record),
+                Route.get("/v1/records/*/**", records::record), // a saved id of 0.1 has three parts
                 Route.get("/v1/stream", records::stream, "from", "topic", "topics", "suffixes", "contact"),
                 Route.get("/v1/status", status::status),
-                Route.get("/v1/status/*/*", status::receipts),
+                Route.get("/v1/status/*/**", status::receipts),
                 Route.get("/v1/members", status::members),
                 Route.get("/v1/tokens", status::tokens),
                 Route.get("/v1/members/*", status::diagnosis),

@@ -398,8 +398,8 @@ class OpenApiIT {
         get(node, "/v1/records/{origin}/{number}", "/v1/records/n1~000000/0", 400);
         get(node, "/v1/status/{origin}/{number}", "/v1/status/n1~000000/000000000001", 404);
         for (String path : List.of("/v1/records", "/v1/status")) {
-            get(node, path + "/{origin}/{epoch}/{sequence}", path + "/n1/my4ja5o6/1", 404);
-            get(node, path + "/{origin}/{epoch}/{sequence}", path + "/n1/my4ja5o6/0", 400);
+            get(node, path + "/{origin}/{number}", path + "/n1/my4ja5o6/1", 404);
+            get(node, path + "/{origin}/{number}", path + "/n1/my4ja5o6/0", 400);
         }
         assertThat(send(node, "PUT", "/v1/keys/{key}", "/v1/keys/a", "a".repeat(101))
                         .statusCode())

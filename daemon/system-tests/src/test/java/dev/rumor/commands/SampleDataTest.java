@@ -67,22 +67,18 @@ class SampleDataTest extends SampleCluster {
             String path = "/v1/records?after=" + all.get(k).get("cursor").asString();
             assertOldRecords(lines(http.get(node, path).body()), all.subList(k + 1, all.size()));
         }
-        assertOldRecords(
-                lines(http.get(node, "/v1/records/" + RecordId.parse(id)).body()), all.subList(149, 150));
+        assertOldRecords(lines(http.get(node, "/v1/records/" + id).body()), all.subList(149, 150));
 
         assertThat(print(node, "status", "--json", id).getFirst().get("missing"))
                 .hasSize(2);
-        assertThat(HttpTestClient.json(http.get(node, "/v1/status/" + RecordId.parse(id))
-                                .body())
+        assertThat(HttpTestClient.json(http.get(node, "/v1/status/" + id).body())
                         .get("active")
                         .asInt())
                 .isEqualTo(3);
         Result unknown = run(node, "status", "n1/mwow0tvj/1");
         assertThat(unknown.code()).isEqualTo(1);
         assertThat(unknown.errors()).contains("(n1/mwow0tvj/1 from Rumor 0.1)");
-        assertThat(http.get(node, "/v1/records/" + RecordId.parse("n1/my4ja5o6/101"))
-                        .body())
-                .contains("(n1/my4ja5o6/101 from Rumor 0.1)");
+        assertThat(http.get(node, "/v1/records/n1/my4ja5o6/101").body()).contains("(n1/my4ja5o6/101 from Rumor 0.1)");
         assertThat(run(node, "status", "n1/zzzzzzzzzzzzz/1").errors()).contains("from Rumor 0.1");
 
         Result damaged = run(node, "read", "--after", cursor.replace("~17~", "~18~"));

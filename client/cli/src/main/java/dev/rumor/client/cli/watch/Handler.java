@@ -42,7 +42,7 @@ public record Handler(
     /// Returns the outcome of a record or a gap for which no command may run. The lost records of a gap have no known
     /// age.
     Optional<Outcome> refuse(ReadEvent event, Instant now) {
-        String key = event.originKey();
+        String key = Acknowledger.records(event).originKey();
         RecordId first = Acknowledger.records(event).first();
         String member = first.node();
         // A gap with this tag can hide records of any member.

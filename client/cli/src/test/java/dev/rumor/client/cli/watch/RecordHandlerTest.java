@@ -1,9 +1,9 @@
 package dev.rumor.client.cli.watch;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordConsumer;
@@ -178,7 +178,7 @@ class RecordHandlerTest {
 
     @Test
     void aGapRunsOnlyItsOwnCommand() throws Exception {
-        ReadEvent gap = RESULTS.gap(new RecordRange(ID, 5), "", "");
+        ReadEvent gap = new ReadEvent.Gap(new RecordRange(ID, 5), "");
         run(": >record", gap);
         assertThat(log).containsExactly("gap: no longer available: " + ID + "..000000000005");
 
@@ -240,7 +240,7 @@ class RecordHandlerTest {
         trustKey();
         gapCommand = "true";
         for (RecordId each : List.of(SAME_NAME, UNKNOWN, ID, new RecordId("n2~000000", 1))) {
-            run("false", RESULTS.gap(new RecordRange(each, 5), "", keyOf(each)));
+            run("false", new ReadEvent.Gap(new RecordRange(each, 5, keyOf(each)), ""));
         }
 
         assertThat(consumer.outcomes)
@@ -268,7 +268,7 @@ class RecordHandlerTest {
     }
 
     private ReadEvent record(RecordId id, String topic, byte[] payload) {
-        return RESULTS.received(RESULTS.record(id, topic, payload, TIME), "", keyOf(id));
+        return new ReadEvent.Received(FakeDaemon.received(id, topic, payload, TIME, keyOf(id)), "");
     }
 
     private String inHome(String command) {
