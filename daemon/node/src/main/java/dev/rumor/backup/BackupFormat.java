@@ -27,7 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 
 /// Defines every byte of a backup file:
 ///
@@ -113,10 +113,8 @@ final class BackupFormat {
         Encoder block = new Encoder()
                 .text(header.node())
                 .number(header.millis())
-                .number(header.outOfContact().map(time -> time.toMillis() + 1).orElse(0L))
-                .number(progress.origins().size());
-        progress.origins().forEach((origin, each) -> block.origin(origin).progress(each));
-        block.number(progress.removedTimestamp());
+                .number(header.outOfContact().map(time -> time.toMillis() + 1).orElse(0L));
+        block.map(progress.origins(), block::origin, block::progress).number(progress.removedTimestamp());
         progress.lost().encode(progress.forgotten().encode(block));
         // A header without a horizon, as in each backup of release 0.4, states that the map has no deletions.
         return progress.hasDeletions() ? progress.horizon().encode(block) : block;
@@ -128,10 +126,7 @@ final class BackupFormat {
         long millis = block.number();
         Optional<Duration> outOfContact =
                 Optional.of(block.number()).filter(each -> each > 0).map(each -> Duration.ofMillis(each - 1));
-        TreeMap<Origin, OriginProgress> origins = new TreeMap<>();
-        for (long count = block.number(); count > 0; count--) {
-            origins.put(block.origin(), block.progress());
-        }
+        SortedMap<Origin, OriginProgress> origins = block.map(block.number(), block::origin, block::progress);
         MapProgress progress =
                 new MapProgress(origins, block.timestamp(), ForgottenOrigins.decode(block), LostRecords.decode(block));
         return new Header(

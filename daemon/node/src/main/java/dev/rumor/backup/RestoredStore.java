@@ -13,7 +13,6 @@ import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.deletions.StoredDeletions;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateRecord;
@@ -171,9 +170,7 @@ final class RestoredStore implements BackupFile.Visitor {
         Writes seen = new Writes(applied.removedTimestamp(), List.of(version));
         for (String id : openRollouts) {
             String key = RolloutKeys.end(id, RolloutEnd.Cause.ABORTED);
-            ends.put(
-                    key,
-                    new KeyEntry(key, version, nowMillis, value, Lifetime.PERMANENT, false, seen, Attributes.NONE));
+            ends.put(key, KeyEntry.permanent(key, version, nowMillis, value, seen, Attributes.NONE));
         }
     }
 

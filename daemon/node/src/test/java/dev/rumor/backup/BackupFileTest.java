@@ -85,7 +85,19 @@ class BackupFileTest {
         return new Write(
                 key,
                 new Revision(
-                        version(number), number, value, Lifetime.PERMANENT, 7, "+ops", "why", flag, past, 3, flag));
+                        version(number),
+                        number,
+                        value,
+                        Lifetime.PERMANENT,
+                        7,
+                        "+ops",
+                        "why",
+                        flag,
+                        past,
+                        3,
+                        flag,
+                        false,
+                        false));
     }
 
     private static final List<Write> WRITES = List.of(

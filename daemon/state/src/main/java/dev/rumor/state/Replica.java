@@ -285,7 +285,7 @@ public final class Replica {
     }
 
     private void commit(boolean isFinal) {
-        ClusterNotes notes = contact.savedNotes().withUnread(follower.unread()).with(warnings.saved());
+        ClusterNotes notes = contact.savedNotes(follower.unread(), warnings.saved());
         commits.begin(new Commit.Notes(notes.encode(), rollouts.encodeNotes(), isFinal));
     }
 

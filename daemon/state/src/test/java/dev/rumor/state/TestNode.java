@@ -146,7 +146,7 @@ public final class TestNode {
     }
 
     public static int sync(StateMap map, StateMap other, List<StateEvent> events) {
-        return sync(new MapSync(map, 7), other, events);
+        return sync(new MapSync(map, 7, false), other, events);
     }
 
     public static int sync(MapSync sync, StateMap other, List<StateEvent> events) {

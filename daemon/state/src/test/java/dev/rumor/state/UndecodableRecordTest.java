@@ -136,7 +136,7 @@ class UndecodableRecordTest {
     @Test
     void the_newer_member_loses_no_key_when_it_compares_the_maps() throws InvalidStateException {
         receiveRecords();
-        MapSync sync = new MapSync(newerMap, 1);
+        MapSync sync = new MapSync(newerMap, 1, false);
         SyncMessage next = sync.start(SyncMessage.ProgressMode.ALWAYS);
         while (next != null) {
             next = TestNode.exchange(sync, next, replica.map(), new ArrayList<>());

@@ -113,7 +113,9 @@ final class HistoryFiles {
                 (bits & OF_ROLLOUT) != 0,
                 Revision.Past.values()[bits % WHILE_UP],
                 in.getLong(),
-                (bits & UNKNOWN_END) != 0);
+                (bits & UNKNOWN_END) != 0,
+                false,
+                false);
     }
 
     private static String text(ByteBuffer in) {

@@ -34,7 +34,7 @@ public final class DeploymentRun {
 
     private static final String READ_AT_START = "c";
     private static final String UNUSED = "d";
-    private static final Deployment STRICT = new Deployment(false, Duration.ZERO, List.of());
+    private static final Deployment STRICT = new Deployment(false, Duration.ZERO, List.of(), false);
     private static final List<String> PLANS = List.of("1,all", "1,50%,all", "1,3,all");
     private static final List<Situation> UNTESTED_KEYS = List.of(
             Situation.DEADLINE_WITHOUT_A_READ,
@@ -231,7 +231,7 @@ public final class DeploymentRun {
             count.accept(Situation.DEADLINE_WITHOUT_APPROVAL);
             return;
         }
-        start(changes(someKeys()), List.of(), new Deployment(false, Duration.ZERO, List.of(0)), _ -> Harm.NONE);
+        start(changes(someKeys()), List.of(), new Deployment(false, Duration.ZERO, List.of(0), false), _ -> Harm.NONE);
         operator.await(
                 "ask for approval", limit(), () -> operator.progress().outlook().awaitsApproval());
         simulation.run(soak);
@@ -247,7 +247,8 @@ public final class DeploymentRun {
                 count.accept(Situation.DEADLINE_WITHOUT_A_READ);
             }
             case UNTESTED_KEY_ALLOWED -> {
-                Deployment lenient = random.nextBoolean() ? null : new Deployment(true, Duration.ZERO, List.of());
+                Deployment lenient =
+                        random.nextBoolean() ? null : new Deployment(true, Duration.ZERO, List.of(), false);
                 start(changes(List.of("a", READ_AT_START)), List.of(), lenient, _ -> Harm.NONE);
                 expectEnd(Phase.COMPLETED);
                 count.accept(Situation.UNTESTED_KEY_ALLOWED);
@@ -268,7 +269,7 @@ public final class DeploymentRun {
     private void expire(List<Draft> changes, List<Integer> approvals) {
         Duration deadline = soak.multipliedBy(5).plusSeconds(2);
         long due = simulation.now() + deadline.toNanos();
-        start(changes, List.of(), new Deployment(false, deadline, approvals), _ -> Harm.NONE);
+        start(changes, List.of(), new Deployment(false, deadline, approvals, false), _ -> Harm.NONE);
         operator.expectEnd(Phase.ABORTED, deadline.plus(Operator.REACTION));
         Violation.unless(simulation.now() >= due, "a deployment has ended before its deadline");
     }

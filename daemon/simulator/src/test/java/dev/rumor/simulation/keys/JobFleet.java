@@ -73,9 +73,7 @@ public final class JobFleet implements SimulatedGates, RolloutChecker.Evidence, 
     }
 
     private static boolean isReady(SimulatedHost host) {
-        return host.isUp()
-                && host.replica().isReady()
-                && host.replica().acceptsWrites();
+        return host.isUp() && host.replica().isReady() && host.replica().acceptsWrites();
     }
 
     /// Uses the default stages.
@@ -97,7 +95,7 @@ public final class JobFleet implements SimulatedGates, RolloutChecker.Evidence, 
                 Attributes.NONE,
                 uses,
                 List.of(),
-                new RolloutRequest.Deployment(false, Duration.ZERO, List.of()));
+                new RolloutRequest.Deployment(false, Duration.ZERO, List.of(), false));
         checker.started(simulation.host(0), ID, request);
         Violation.unless(simulation.host(0).changeRollout(node -> node.start(ID, request)) >= 0, "no start");
     }

@@ -233,7 +233,10 @@ public final class RolloutWorkload {
         }
         Deployment deployment = action.option("deadline")
                 .map(deadline -> new Deployment(
-                        action.has("untested"), Values.time(deadline), action.has("approval") ? List.of(0) : List.of()))
+                        action.has("untested"),
+                        Values.time(deadline),
+                        action.has("approval") ? List.of(0) : List.of(),
+                        false))
                 .orElse(null);
         return new RolloutRequest(
                 changes,

@@ -78,20 +78,8 @@ public record ClusterNotes(
                 warnings);
     }
 
-    public ClusterNotes with(DeletionWarnings.Saved next) {
-        return new ClusterNotes(
-                synchronised,
-                contactMillis,
-                clockCorrectionMillis,
-                reachedMillis,
-                hidden,
-                origins,
-                unread,
-                leadEndMillis,
-                next);
-    }
-
-    ClusterNotes withOrigins(SortedSet<Origin> own) {
+    /// Replaces the parts that each commit takes from the running node.
+    ClusterNotes withCurrent(SortedSet<Origin> own, SortedMap<Origin, Long> logs, DeletionWarnings.Saved warned) {
         return new ClusterNotes(
                 synchronised,
                 contactMillis,
@@ -99,22 +87,9 @@ public record ClusterNotes(
                 reachedMillis,
                 hidden,
                 own,
-                unread,
-                leadEndMillis,
-                warnings);
-    }
-
-    public ClusterNotes withUnread(SortedMap<Origin, Long> logs) {
-        return new ClusterNotes(
-                synchronised,
-                contactMillis,
-                clockCorrectionMillis,
-                reachedMillis,
-                hidden,
-                origins,
                 logs,
                 leadEndMillis,
-                warnings);
+                warned);
     }
 
     /// Loads a store. In a directory of release 0.2, an active member counts as synchronised. The store must have this
@@ -132,16 +107,8 @@ public record ClusterNotes(
                         && member.origin().equals(started.origin().orElse(null)));
         SortedSet<Origin> origins = new TreeSet<>(notes.origins());
         started.origin().ifPresent(origins::add); // the node can rejoin before its next commit too
-        byte[] decided = new ClusterNotes(
-                        !mustJoin || isActive && knowsOthers(started) ? Synchronised.YES : Synchronised.NO,
-                        notes.contactMillis(),
-                        notes.clockCorrectionMillis(),
-                        notes.reachedMillis(),
-                        notes.hidden(),
-                        origins,
-                        notes.unread(),
-                        notes.leadEndMillis(),
-                        notes.warnings())
+        byte[] decided = notes.with(!mustJoin || isActive && knowsOthers(started) ? Synchronised.YES : Synchronised.NO)
+                .withCurrent(origins, notes.unread(), notes.warnings())
                 .encode();
         return commit(keys, saved, decided);
     }
@@ -194,12 +161,12 @@ public record ClusterNotes(
                 .number(synchronised.ordinal())
                 .fixed(contactMillis)
                 .fixed(clockCorrectionMillis);
-        encodeNumbers(hidden, encoder);
+        encoder.map(hidden, encoder::origin, encoder::number);
         encoder.list(origins, encoder::origin);
         encoder.attributes(Attributes.NONE).fixed(reachedMillis);
         boolean hasWarnings = !warnings.equals(DeletionWarnings.Saved.NONE);
         if (!unread.isEmpty() || leadEndMillis != 0 || hasWarnings) {
-            encodeNumbers(unread, encoder);
+            encoder.map(unread, encoder::origin, encoder::number);
         }
         if (leadEndMillis != 0 || hasWarnings) {
             encoder.fixed(leadEndMillis);
@@ -208,11 +175,6 @@ public record ClusterNotes(
             encoder.number(warnings.lateWrites()).fixed(warnings.lateMillis()).fixed(warnings.shortenedMillis());
         }
         return encoder.toBytes();
-    }
-
-    private static void encodeNumbers(SortedMap<Origin, Long> numbers, Encoder encoder) {
-        encoder.number(numbers.size());
-        numbers.forEach((origin, number) -> encoder.origin(origin).number(number));
     }
 
     public static ClusterNotes decode(byte[] bytes) throws InvalidStateException {
@@ -243,10 +205,6 @@ public record ClusterNotes(
     }
 
     private static SortedMap<Origin, Long> decodeNumbers(Decoder decoder) throws InvalidStateException {
-        SortedMap<Origin, Long> numbers = new TreeMap<>();
-        for (long count = decoder.number(); count > 0; count--) {
-            numbers.put(decoder.origin(), decoder.number());
-        }
-        return numbers;
+        return decoder.map(decoder.number(), decoder::origin, decoder::number);
     }
 }

@@ -2,6 +2,7 @@ package dev.rumor.state.cluster;
 
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Refusal;
 import dev.rumor.state.apply.CommitPlanner;
 import dev.rumor.state.apply.ReplicaContext;
@@ -332,7 +333,7 @@ public final class Contact {
 
     /// The notes for the next commit. A map never lacks the origins of its own values, because the commit after a
     /// rejoin can fail.
-    public ClusterNotes savedNotes() {
-        return saved.withOrigins(returning.origins());
+    public ClusterNotes savedNotes(SortedMap<Origin, Long> unread, DeletionWarnings.Saved warnings) {
+        return saved.withCurrent(returning.origins(), unread, warnings);
     }
 }

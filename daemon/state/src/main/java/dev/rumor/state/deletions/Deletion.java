@@ -6,7 +6,6 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
@@ -80,13 +79,11 @@ public record Deletion(long key, long timestamp, long rankTimestamp, long rankSt
 
     /// Only for reports. No map may store this entry, because no record has its id.
     public KeyEntry describe(String name) {
-        return new KeyEntry(
+        return KeyEntry.permanent(
                 name,
                 new WriteVersion(timestamp, UNKNOWN_ID),
                 timestamp >>> Run.CLOCK_COUNTER_BITS,
                 null,
-                Lifetime.PERMANENT,
-                false,
                 Writes.NONE,
                 Attributes.NONE);
     }

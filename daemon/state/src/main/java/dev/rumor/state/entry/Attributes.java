@@ -176,10 +176,6 @@ public final class Attributes {
         return fields().getOrDefault(UNLOGGED_CHANGES, new byte[0]);
     }
 
-    public Attributes withUnloggedChanges(byte[] encoded) {
-        return with(UNLOGGED_CHANGES, encoded);
-    }
-
     public boolean isEmpty() {
         return bytes.length == 0;
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Reads the values of an [Encoder]. Never allocates more memory than the input has.
@@ -112,6 +113,15 @@ public final class Decoder {
             list.add(element.read());
         }
         return list;
+    }
+
+    public <K extends Comparable<K>, V> SortedMap<K, V> map(long count, Element<K> key, Element<V> value)
+            throws InvalidStateException {
+        SortedMap<K, V> map = new TreeMap<>();
+        for (long k = 0; k < count; k++) {
+            map.put(key.read(), value.read());
+        }
+        return map;
     }
 
     public Attributes attributes() throws InvalidStateException {

@@ -4,6 +4,7 @@ import dev.rumor.protocol.log.Origin;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /// Writes values to a growing array. Numbers have 7 bits in each byte, the lowest first, as in protobuf.
@@ -78,6 +79,13 @@ public final class Encoder {
         number(elements.size());
         elements.forEach(element);
         return this;
+    }
+
+    public <K, V> Encoder map(Map<K, V> entries, Consumer<K> key, Consumer<V> value) {
+        return list(entries.entrySet(), each -> {
+            key.accept(each.getKey());
+            value.accept(each.getValue());
+        });
     }
 
     public Encoder attributes(Attributes attributes) {

@@ -81,6 +81,11 @@ public final class KeyEntry {
         this.extras = isUsual ? Extras.NONE : new Extras(shared, isHidden, attributes, isNewest, others);
     }
 
+    public static KeyEntry permanent(
+            String key, WriteVersion version, long wallMillis, byte[] value, Writes writes, Attributes attributes) {
+        return new KeyEntry(key, version, wallMillis, value, Lifetime.PERMANENT, false, writes, attributes);
+    }
+
     public String key() {
         return key;
     }

@@ -87,7 +87,7 @@ public final class HistoryRecorder {
     /// See [StateMap#takeLateWrites].
     public void markLate(KeyEntry write) {
         if (values > 0) {
-            batch.add(write.key(), null, Revision.of(write).withLate(true));
+            batch.add(write.key(), null, Revision.of(write).asLate());
         }
     }
 

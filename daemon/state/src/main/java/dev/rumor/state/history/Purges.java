@@ -8,7 +8,6 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.SystemKeys;
 import java.util.List;
@@ -55,15 +54,8 @@ public record Purges(Entries byKey, long newest) {
     /// Returns this object unless the entry is a purge.
     Purges with(KeyEntry entry) {
         return purgedKey(entry.key(), entry.value())
-                .map(key -> new KeyEntry(
-                        key,
-                        entry.version(),
-                        0,
-                        entry.value(),
-                        Lifetime.PERMANENT,
-                        false,
-                        entry.writes(),
-                        entry.attributes()))
+                .map(key ->
+                        KeyEntry.permanent(key, entry.version(), 0, entry.value(), entry.writes(), entry.attributes()))
                 .map(purge -> new Purges(
                         byKey.with(purge), Math.max(newest, purge.version().timestamp())))
                 .orElse(this);

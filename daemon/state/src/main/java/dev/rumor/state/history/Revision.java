@@ -51,34 +51,6 @@ public record Revision(
         REPEATED
     }
 
-    public Revision(
-            WriteVersion version,
-            long millis,
-            OldValue value,
-            Lifetime lifetime,
-            long flags,
-            String author,
-            String message,
-            boolean isOfRollout,
-            Past past,
-            long earlier,
-            boolean hasUnknownEnd) {
-        this(
-                version,
-                millis,
-                value,
-                lifetime,
-                flags,
-                author,
-                message,
-                isOfRollout,
-                past,
-                earlier,
-                hasUnknownEnd,
-                false,
-                false);
-    }
-
     static Revision of(WriteVersion version, long millis, Change change, String topic, Attributes ofRecord) {
         List<WriteVersion> seen = change.seen().newest();
         return new Revision(
@@ -92,6 +64,8 @@ public record Revision(
                 change.attributes().rank() != null,
                 seen.isEmpty() ? Past.CREATED : Past.REPLACED,
                 seen.isEmpty() ? change.seen().upTo() : seen.getFirst().timestamp(),
+                false,
+                false,
                 false);
     }
 
@@ -107,6 +81,8 @@ public record Revision(
                 entry.attributes().rank() != null,
                 Past.UNKNOWN,
                 0,
+                false,
+                false,
                 false);
     }
 
@@ -226,35 +202,22 @@ public record Revision(
     }
 
     Revision withValue(OldValue newValue) {
-        return with(newValue, past, earlier, isRepeat);
+        return with(newValue, past, earlier, isRepeat, isLate);
     }
 
     Revision withPast(Past newPast, long newEarlier) {
-        return with(value, newPast, newEarlier, isRepeat);
+        return with(value, newPast, newEarlier, isRepeat, isLate);
     }
 
     Revision withRepeat(boolean repeats) {
-        return repeats == isRepeat ? this : with(value, past, earlier, repeats);
+        return repeats == isRepeat ? this : with(value, past, earlier, repeats, isLate);
     }
 
-    public Revision withLate(boolean late) {
-        return new Revision(
-                version,
-                millis,
-                value,
-                lifetime,
-                flags,
-                author,
-                message,
-                isOfRollout,
-                past,
-                earlier,
-                hasUnknownEnd,
-                isRepeat,
-                late);
+    Revision asLate() {
+        return with(value, past, earlier, isRepeat, true);
     }
 
-    private Revision with(OldValue newValue, Past newPast, long newEarlier, boolean repeats) {
+    private Revision with(OldValue newValue, Past newPast, long newEarlier, boolean repeats, boolean late) {
         return new Revision(
                 version,
                 millis,
@@ -268,7 +231,7 @@ public record Revision(
                 newEarlier,
                 hasUnknownEnd,
                 repeats,
-                isLate);
+                late);
     }
 
     /// Whether the next write has replaced this one without knowing it. As for the conflicts of watchers, nothing

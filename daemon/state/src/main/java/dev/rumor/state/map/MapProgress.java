@@ -55,10 +55,6 @@ public record MapProgress(
         return hasSeen(write) && write.timestamp() <= horizon.any();
     }
 
-    public MapProgress with(LostRecords newLost) {
-        return new MapProgress(origins, removedTimestamp, forgotten, newLost, horizon);
-    }
-
     public OriginProgress of(Origin origin) {
         return origins.getOrDefault(origin, OriginProgress.NONE);
     }

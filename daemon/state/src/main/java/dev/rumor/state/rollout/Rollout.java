@@ -112,13 +112,11 @@ final class Rollout {
     }
 
     private KeyEntry stagedEntry(RolloutDefinition.Item item) {
-        return new KeyEntry(
+        return KeyEntry.permanent(
                 item.key(),
                 entry.version(),
                 entry.wallMillis(),
                 item.value(),
-                Lifetime.PERMANENT,
-                false,
                 entry.writes(),
                 entry.attributes().with(item.attributes()).withRank(finalRank(item)));
     }

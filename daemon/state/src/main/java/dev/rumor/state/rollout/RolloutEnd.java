@@ -67,7 +67,11 @@ public record RolloutEnd(
     }
 
     static RolloutEnd of(
-            Explanation explanation, List<HostProgress> hosts, BitSet tested, BitSet received, Map<String, List<String>> gates) {
+            Explanation explanation,
+            List<HostProgress> hosts,
+            BitSet tested,
+            BitSet received,
+            Map<String, List<String>> gates) {
         byte[] phases = new byte[hosts.size()];
         byte[] roles = new byte[hosts.size()];
         SortedMap<String, Reason> failures = new TreeMap<>();
@@ -111,14 +115,12 @@ public record RolloutEnd(
 
     /// A reader ignores the fields that it does not know, and stored ends can lack the later ones.
     public byte[] encode() {
-        Encoder encoder = new Encoder().text(explanation.reason().text()).bytes(phases).number(failures.size());
-        failures.forEach((name, failure) -> encoder.text(name).text(failure.text()));
-        encoder.bytes(roles)
-                .bytes(tested.toByteArray())
-                .bytes(received.toByteArray())
-                .number(failedGates.size());
-        failedGates.forEach((name, gates) -> encoder.text(name).list(gates, encoder::text));
-        if (!explanation.isOnlySummary() || failures.values().stream().anyMatch(each -> !each.output().isEmpty())) {
+        Encoder encoder = new Encoder().text(explanation.reason().text()).bytes(phases);
+        encoder.map(failures, encoder::text, failure -> encoder.text(failure.text()));
+        encoder.bytes(roles).bytes(tested.toByteArray()).bytes(received.toByteArray());
+        encoder.map(failedGates, encoder::text, gates -> encoder.list(gates, encoder::text));
+        if (!explanation.isOnlySummary()
+                || failures.values().stream().anyMatch(each -> !each.output().isEmpty())) {
             explanation.encodeFields(encoder.bytes(coverage));
             failures.values().forEach(each -> each.encodeDivision(encoder));
         } else if (coverage.length > 0) {
@@ -139,25 +141,23 @@ public record RolloutEnd(
     private static RolloutEnd decode(Decoder decoder) throws InvalidStateException {
         String text = decoder.text();
         byte[] phases = decoder.bytes();
-        SortedMap<String, String> texts = new TreeMap<>();
-        for (long count = decoder.number(); count > 0; count--) {
-            texts.put(decoder.text(), decoder.text());
-        }
+        SortedMap<String, String> texts = decoder.map(decoder.number(), decoder::text, decoder::text);
         boolean hasRoles = decoder.hasMore();
         byte[] roles = hasRoles ? decoder.bytes() : new byte[0];
         BitSet tested = hasRoles ? BitSet.valueOf(decoder.bytes()) : new BitSet();
         BitSet received = hasRoles ? BitSet.valueOf(decoder.bytes()) : new BitSet();
-        SortedMap<String, List<String>> failedGates = new TreeMap<>();
-        for (long count = hasRoles ? decoder.number() : 0; count > 0; count--) {
-            failedGates.put(decoder.text(), decoder.list(decoder.number(), decoder::text));
-        }
+        SortedMap<String, List<String>> failedGates = decoder.map(
+                hasRoles ? decoder.number() : 0, decoder::text, () -> decoder.list(decoder.number(), decoder::text));
         byte[] coverage = decoder.hasMore() ? decoder.bytes() : new byte[0];
         boolean hasFields = decoder.hasMore();
-        Explanation explanation = hasFields ? Explanation.decodeFields(text, decoder) : StoredSentences.explanation(text);
+        Explanation explanation =
+                hasFields ? Explanation.decodeFields(text, decoder) : StoredSentences.explanation(text);
         SortedMap<String, Reason> failures = new TreeMap<>();
         for (Map.Entry<String, String> each : texts.entrySet()) {
             String failure = each.getValue();
-            failures.put(each.getKey(), hasFields ? Reason.decodeDivision(failure, decoder) : StoredSentences.reason(failure));
+            failures.put(
+                    each.getKey(),
+                    hasFields ? Reason.decodeDivision(failure, decoder) : StoredSentences.reason(failure));
         }
         return new RolloutEnd(explanation, phases, failures, roles, tested, received, failedGates, coverage);
     }

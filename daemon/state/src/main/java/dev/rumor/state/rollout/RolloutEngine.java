@@ -15,7 +15,6 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.Preparation.Rejected.Kind;
 import dev.rumor.state.entry.Rank;
@@ -227,15 +226,9 @@ public final class RolloutEngine {
         Change plan = record.changes().getFirst();
         WriteVersion version = new WriteVersion(
                 record.timestamp(), new StateRecordId(context.status().origin(), 0));
-        KeyEntry entry = new KeyEntry(
-                plan.key(),
-                version,
-                context.wallMillis(),
-                plan.value(),
-                Lifetime.PERMANENT,
-                false,
-                Writes.NONE,
-                request.attributes());
+        KeyEntry entry = KeyEntry.permanent(
+                plan.key(), version, context.wallMillis(), plan.value(), Writes.NONE, request.attributes());
+
         try {
             return new Preview(
                     null,
@@ -356,7 +349,8 @@ public final class RolloutEngine {
         return ifRunning(id, rollout -> {
             RolloutTally tally = writer.tally(rollout);
             if (!tally.failure().isEmpty()) {
-                return invalid("the rollout " + id + " has failed on " + tally.failure().summary());
+                return invalid("the rollout " + id + " has failed on "
+                        + tally.failure().summary());
             } else if (writer.isEnding(rollout) || !rollout.hasAllBases()) {
                 return invalid("this node has not applied all changes of the rollout " + id + " yet; try again");
             }

@@ -7,7 +7,6 @@ import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
@@ -126,7 +125,7 @@ final class RolloutPlanner {
             long deleted = Math.max(
                     deletions.timestampOf(draft.key()), deletions.horizon().any());
             WriteVersion removed = new WriteVersion(deleted, new StateRecordId(own, 0));
-            base = new KeyEntry(draft.key(), removed, 0, null, Lifetime.PERMANENT, false, Writes.NONE, Attributes.NONE);
+            base = KeyEntry.permanent(draft.key(), removed, 0, null, Writes.NONE, Attributes.NONE);
         }
         require(
                 draft.lifetime().isPermanent()

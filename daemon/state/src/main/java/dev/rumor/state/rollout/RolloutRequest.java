@@ -35,12 +35,7 @@ public record RolloutRequest(
     /// @param guardsOtherServices whether the services that the request does not name must keep working, see
     ///     [OtherServices]
     public record Deployment(
-            boolean allowsUntested, Duration deadline, List<Integer> approvals, boolean guardsOtherServices) {
-
-        public Deployment(boolean allowsUntested, Duration deadline, List<Integer> approvals) {
-            this(allowsUntested, deadline, approvals, false);
-        }
-    }
+            boolean allowsUntested, Duration deadline, List<Integer> approvals, boolean guardsOtherServices) {}
 
     /// A request without knowledge of the users, in which all members count.
     public RolloutRequest(

@@ -42,11 +42,6 @@ public final class MapSync {
     /// What the other map had applied at the start.
     private MapProgress progress;
 
-    /// @param number identifies the messages of this comparison
-    public MapSync(CopyTarget map, long number) {
-        this(map, number, false);
-    }
-
     /// @param isRoutine whether the map is believed to be complete, see [DeletionSync]
     public MapSync(CopyTarget map, long number, boolean isRoutine) {
         this.isRoutine = isRoutine;

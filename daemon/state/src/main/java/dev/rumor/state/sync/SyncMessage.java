@@ -123,15 +123,10 @@ public sealed interface SyncMessage {
                 encoder.number(6)
                         .number(number)
                         .number(first)
-                        .list(
-                                hashes.entrySet(),
-                                each -> encoder.number(each.getKey()).fixed(each.getValue()));
+                        .map(hashes, index -> encoder.number(index), encoder::fixed);
             case DeletionsAnswer(long number, int next, Horizon horizon, SortedMap<Integer, Bucket> buckets) ->
                 horizon.encode(encoder.number(7).number(number).number(next))
-                        .list(
-                                buckets.entrySet(),
-                                each -> encoder.number(each.getKey())
-                                        .bytes(each.getValue().bytes()));
+                        .map(buckets, index -> encoder.number(index), bucket -> encoder.bytes(bucket.bytes()));
             case NotReady(long number) -> encoder.number(3).number(number);
             case Time(long number, boolean isAnswer, long wallMillis, long correctionMillis, long floorMillis) ->
                 encoder.number(isAnswer ? 5 : 4)
@@ -170,8 +165,7 @@ public sealed interface SyncMessage {
     }
 
     private static void encode(Encoder encoder, MapProgress progress) {
-        encoder.number(progress.removedTimestamp()).number(progress.origins().size());
-        progress.origins().forEach((origin, each) -> encoder.origin(origin).progress(each));
+        encoder.number(progress.removedTimestamp()).map(progress.origins(), encoder::origin, encoder::progress);
         if (!progress.forgotten().isEmpty()) {
             progress.forgotten().encode(encoder);
         }
@@ -227,11 +221,8 @@ public sealed interface SyncMessage {
     }
 
     private static SortedMap<Integer, Long> decodeHashes(Decoder decoder) throws InvalidStateException {
-        SortedMap<Integer, Long> hashes = new TreeMap<>();
-        for (long count = decoder.number("number of buckets", Deletions.BUCKETS); count > 0; count--) {
-            hashes.put(decodeIndex(decoder), decoder.fixed());
-        }
-        return hashes;
+        return decoder.map(
+                decoder.number("number of buckets", Deletions.BUCKETS), () -> decodeIndex(decoder), decoder::fixed);
     }
 
     private static SortedMap<Integer, Bucket> decodeBuckets(Decoder decoder) throws InvalidStateException {
@@ -262,10 +253,7 @@ public sealed interface SyncMessage {
             return null;
         }
         long removedTimestamp = decoder.timestamp();
-        SortedMap<Origin, OriginProgress> origins = new TreeMap<>();
-        for (long count = decoder.number(); count > 0; count--) {
-            origins.put(decoder.origin(), decoder.progress());
-        }
+        SortedMap<Origin, OriginProgress> origins = decoder.map(decoder.number(), decoder::origin, decoder::progress);
         return new MapProgress(
                 origins,
                 removedTimestamp,

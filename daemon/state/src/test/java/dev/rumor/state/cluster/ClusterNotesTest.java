@@ -48,7 +48,11 @@ class ClusterNotesTest {
 
     @Test
     void unread_logs_follow_the_fields_of_earlier_releases() throws InvalidStateException {
-        ClusterNotes notes = notes(2_000).withUnread(new TreeMap<>(Map.of(new Origin("c", 3), 4L)));
+        ClusterNotes notes = notes(2_000)
+                .withCurrent(
+                        notes(2_000).origins(),
+                        new TreeMap<>(Map.of(new Origin("c", 3), 4L)),
+                        DeletionWarnings.Saved.NONE);
         assertThat(HexFormat.of().formatHex(notes.encode())).isEqualTo(WITH_TAIL + "0101630304");
         assertThat(ClusterNotes.decode(notes.encode())).isEqualTo(notes);
     }
@@ -67,7 +71,8 @@ class ClusterNotesTest {
 
     @Test
     void the_warnings_about_deletions_follow_the_end_of_the_lead() throws InvalidStateException {
-        ClusterNotes notes = notes(2_000).with(new DeletionWarnings.Saved(1, 2, 3));
+        ClusterNotes notes = notes(2_000)
+                .withCurrent(notes(2_000).origins(), notes(2_000).unread(), new DeletionWarnings.Saved(1, 2, 3));
         String hex = WITH_TAIL + "000000000000000000" + "0102000000000000000300000000000000";
         assertThat(HexFormat.of().formatHex(notes.encode())).isEqualTo(hex);
         assertThat(decode(hex)).isEqualTo(notes);

@@ -15,7 +15,19 @@ class KeyTimelineTest {
     private static Revision write(String node, long time, Revision.Past past, long earlier) {
         WriteVersion version = new WriteVersion(time, new StateRecordId(new Origin(node, 1), time));
         return new Revision(
-                version, time, OldValue.None.DELETED, Lifetime.PERMANENT, 0, "", "", false, past, earlier, false);
+                version,
+                time,
+                OldValue.None.DELETED,
+                Lifetime.PERMANENT,
+                0,
+                "",
+                "",
+                false,
+                past,
+                earlier,
+                false,
+                false,
+                false);
     }
 
     /// The history had dropped the first write of `a` when the concurrent one of `b` arrived.

@@ -149,6 +149,18 @@ class RepeatsTest {
         WriteVersion version = new WriteVersion(time, new StateRecordId(new Origin("n" + time, 1), 1));
         Revision.Past past = replaced == 0 ? Revision.Past.CREATED : Revision.Past.REPLACED;
         return new Revision(
-                version, time, OldValue.None.DELETED, Lifetime.PERMANENT, 0, "", "", false, past, replaced, false);
+                version,
+                time,
+                OldValue.None.DELETED,
+                Lifetime.PERMANENT,
+                0,
+                "",
+                "",
+                false,
+                past,
+                replaced,
+                false,
+                false,
+                false);
     }
 }

@@ -254,7 +254,7 @@ public class CursorTest {
         Watcher watcher = Watcher.of(a.map);
         a.delete("z");
         a.put("later", "1");
-        MapSync sync = new MapSync(b.map, 1);
+        MapSync sync = new MapSync(b.map, 1, false);
         for (SyncMessage next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; a.removeTombstones()) {
             next = TestNode.exchange(sync, next, a.map, b.events);
         }

@@ -55,7 +55,7 @@ class TaggedFormatTest {
 
     private static StateMap copy(StateMap source) throws InvalidStateException {
         StateMap map = new StateMap();
-        MapSync sync = new MapSync(map, 1);
+        MapSync sync = new MapSync(map, 1, false);
         for (SyncMessage.Request next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; ) {
             SyncMessage answer = SyncMessage.decode(MapSync.answer(next, source).encode());
             next = (SyncMessage.Request) sync.received((SyncMessage.Answer) answer, new ArrayList<>());

@@ -43,7 +43,7 @@ class RolloutRestartsTest implements JobRestarts {
                                 Attributes.NONE,
                                 Map.of("a", List.of(Use.COMMAND), "b", List.of(Use.NONE)),
                                 List.of(),
-                                new Deployment(false, Duration.ZERO, List.of()))));
+                                new Deployment(false, Duration.ZERO, List.of(), false))));
         cluster.run(1);
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The hosts `b`, `c` and `d` read the key `k`, unless a test changes this. The host `f` starts the rollouts.
 class RolloutUsersTest {
 
-    private static final Deployment STRICT = new Deployment(false, Duration.ZERO, List.of());
+    private static final Deployment STRICT = new Deployment(false, Duration.ZERO, List.of(), false);
 
     private final RolloutCluster cluster = new RolloutCluster("a", "b", "c", "d", "e", "f");
     private final Host starter = host("f");
@@ -159,7 +159,7 @@ class RolloutUsersTest {
 
     @Test
     void the_end_says_that_the_deadline_has_passed_without_a_read() {
-        deployment = new Deployment(false, Duration.ofSeconds(30), List.of());
+        deployment = new Deployment(false, Duration.ofSeconds(30), List.of(), false);
         canary.isReading = false;
         start("new");
         assertEnds(Phase.ABORTED);
@@ -235,7 +235,7 @@ class RolloutUsersTest {
 
     @Test
     void a_value_that_stops_its_whole_host_gets_no_second_one() {
-        deployment = new Deployment(false, Duration.ofSeconds(30), List.of());
+        deployment = new Deployment(false, Duration.ofSeconds(30), List.of(), false);
         start("bad");
         remove(canary, Removal.Reason.ABSENT);
         assertEnds(Phase.ABORTED);
@@ -439,7 +439,7 @@ class RolloutUsersTest {
     void users_without_a_gate_need_permission() {
         cluster.hosts.forEach(each -> each.gates.clear());
         assertRefused("new", "no member can test 'k': its users (b, c, d)");
-        deployment = new Deployment(true, Duration.ZERO, List.of());
+        deployment = new Deployment(true, Duration.ZERO, List.of(), false);
         start("new");
         assertEnds(Phase.COMPLETED);
         assertThat(status().coverage()).containsExactly(Coverage.UNCHANGED, Coverage.UNTESTED);
@@ -493,7 +493,7 @@ class RolloutUsersTest {
     @Test
     void the_next_deployment_avoids_a_canary_that_has_not_read() {
         use(Use.READ, "b", "c", "d");
-        deployment = new Deployment(false, Duration.ofSeconds(20), List.of());
+        deployment = new Deployment(false, Duration.ofSeconds(20), List.of(), false);
         start("new");
         assertEnds(Phase.ABORTED);
         assertThat(plan()).startsWith("0 c USER");
@@ -569,7 +569,7 @@ class RolloutUsersTest {
 
     @Test
     void an_approval_follows_its_healthy_stage() {
-        deployment = new Deployment(false, Duration.ZERO, List.of(0));
+        deployment = new Deployment(false, Duration.ZERO, List.of(0), false);
         start("new");
         assertThat(starter.engine().approve("r1", Attributes.NONE)).asString().contains("needs no approval now");
         assertEnds(Phase.PAUSED);
@@ -580,7 +580,7 @@ class RolloutUsersTest {
 
     @Test
     void the_deadline_of_a_member_that_is_cut_off_undoes_nothing() {
-        deployment = new Deployment(false, Duration.ofSeconds(25), List.of());
+        deployment = new Deployment(false, Duration.ofSeconds(25), List.of(), false);
         start("new");
         cluster.cut(host("a"));
         cluster.detect();

@@ -71,7 +71,7 @@ class RolloutWavesTest {
                 Attributes.NONE,
                 uses,
                 services,
-                new Deployment(false, Duration.ZERO, approvals));
+                new Deployment(false, Duration.ZERO, approvals, false));
     }
 
     private void start(int seconds) {

@@ -26,7 +26,7 @@ class MapSyncTest {
     void equal_maps_need_one_answer_without_entries() {
         putAll(a, 1_000);
         b.receiveAll(a);
-        MapSync sync = new MapSync(b.map, 1);
+        MapSync sync = new MapSync(b.map, 1, false);
         SyncMessage.Answer answer = MapSync.answer(sync.start(SyncMessage.ProgressMode.IF_DIFFERENT), a.map);
         assertThat(answer).isEqualTo(new SyncMessage.Answer(1, null, List.of(), List.of()));
         assertThat(answer.encode()).hasSizeLessThan(10);
@@ -64,7 +64,7 @@ class MapSyncTest {
     @Test
     void an_interrupted_copy_continues_with_the_rest() throws InvalidStateException {
         putAll(a, 5_000);
-        MapSync interrupted = new MapSync(b.map, 1);
+        MapSync interrupted = new MapSync(b.map, 1, false);
         SyncMessage next = interrupted.start(SyncMessage.ProgressMode.ALWAYS);
         for (int k = 0; k < 5; k++) {
             next = TestNode.exchange(interrupted, next, a.map, new ArrayList<>());
@@ -188,7 +188,7 @@ class MapSyncTest {
     void random_bytes_cause_no_other_exception() {
         putAll(a, 20);
         putAll(b, 30);
-        SyncMessage.Request request = new MapSync(b.map, 1).start(SyncMessage.ProgressMode.ALWAYS);
+        SyncMessage.Request request = new MapSync(b.map, 1, false).start(SyncMessage.ProgressMode.ALWAYS);
         List<byte[]> valid = List.of(
                 request.encode(), MapSync.answer(request, a.map).encode(), new SyncMessage.NotReady(5).encode());
         Random random = new Random(1);
@@ -203,10 +203,10 @@ class MapSyncTest {
                 switch (SyncMessage.decode(bytes)) {
                     case SyncMessage.DeletionsRequest changed -> DeletionSync.answer(changed, a.map.deletions());
                     case SyncMessage.DeletionsAnswer changed ->
-                        new MapSync(new StateMap(), 1).received(changed, new ArrayList<>());
+                        new MapSync(new StateMap(), 1, false).received(changed, new ArrayList<>());
                     case SyncMessage.Request changed -> MapSync.answer(changed, a.map);
                     case SyncMessage.Answer changed ->
-                        new MapSync(new StateMap(), 1).received(changed, new ArrayList<>());
+                        new MapSync(new StateMap(), 1, false).received(changed, new ArrayList<>());
                     case SyncMessage.NotReady _,
                             SyncMessage.Time _,
                             SyncMessage.SaveRequest _,
