@@ -3,6 +3,7 @@ package dev.rumor.access;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
+import dev.rumor.storage.log.Block;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /// The content of the file with the statements.
 ///
@@ -57,7 +57,9 @@ public record StatementFile(boolean isSettled, List<String> clusterIds, List<Acc
             throw new IOException("cannot read " + file + ": " + DataDirectory.reason(e), e);
         }
         int length = content.length - Integer.BYTES;
-        if (length <= 0 || checksum(content, length) != ByteBuffer.wrap(content).getInt(length)) {
+        if (length <= 0
+                || Block.checksum(ByteBuffer.wrap(content, 0, length))
+                        != ByteBuffer.wrap(content).getInt(length)) {
             throw new IOException(file + " is damaged; copy it from another member, or delete it, so that the node"
                     + " gets the grants and revocations from its cluster");
         }
@@ -93,13 +95,7 @@ public record StatementFile(boolean isSettled, List<String> clusterIds, List<Acc
             out.writeShort(each.bytes().length);
             out.write(each.bytes());
         }
-        out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
+        out.writeInt(Block.checksum(ByteBuffer.wrap(bytes.toByteArray())));
         Disk.of(directory).replace(NAME, bytes.toByteArray());
-    }
-
-    private static int checksum(byte[] content, int length) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(content, 0, length);
-        return (int) checksum.getValue();
     }
 }

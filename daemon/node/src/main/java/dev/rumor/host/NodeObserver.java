@@ -4,7 +4,7 @@ import dev.rumor.api.Catalog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.storage.DurableStore;
+import dev.rumor.storage.StoreObserver;
 import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.clients.Request;
 import java.net.InetSocketAddress;
@@ -23,7 +23,7 @@ import java.util.function.ToLongFunction;
 /// Applications use this type only to pass [dev.rumor.metrics.NodeMetrics] to a node. Its methods are internal and
 /// can change in any release.
 @FunctionalInterface
-public interface NodeObserver extends DurableStore.StoreObserver {
+public interface NodeObserver extends StoreObserver {
 
     NodeObserver NONE = (event, effects) -> {};
 

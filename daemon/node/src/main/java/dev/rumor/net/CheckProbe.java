@@ -39,10 +39,6 @@ public final class CheckProbe {
     private final Class<? extends Channel> channelType;
     private final CheckTls tls;
 
-    public CheckProbe(EventLoop loop, Class<? extends Channel> channelType) {
-        this(loop, channelType, System.getenv());
-    }
-
     /// @param environment can name the certificate authorities of the host
     public CheckProbe(EventLoop loop, Class<? extends Channel> channelType, Map<String, String> environment) {
         this.loop = loop;

@@ -95,7 +95,7 @@ record FailedRollouts(NodeRequests parts) {
                 .filter(each -> !isCorrected(each))
                 .isPresent()) {
             parts.keys()
-                    .rollouts()
+                    .rolloutAccess()
                     .submit(
                             engine -> engine.note(id, ClientAction.Kind.CORRECT, by),
                             Callback.of(

@@ -248,7 +248,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
             }
             answer.succeeded(report);
         });
-        parts.keys().rollouts().submit(request, Callback.of(_ -> followUp.accept(reply), answer::failed));
+        parts.keys().rolloutAccess().submit(request, Callback.of(_ -> followUp.accept(reply), answer::failed));
     }
 
     /// The action has taken effect, so the request succeeds even if the node cannot store the note.
@@ -266,7 +266,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                                 failure.getMessage());
                 reply.run();
             });
-            parts.keys().rollouts().submit(engine -> engine.note(id, kind, by), done);
+            parts.keys().rolloutAccess().submit(engine -> engine.note(id, kind, by), done);
         };
     }
 

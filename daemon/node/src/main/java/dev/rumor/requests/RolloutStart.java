@@ -14,7 +14,6 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.KeyMapper;
-import dev.rumor.keys.replica.RolloutAccess;
 import dev.rumor.rollouts.DeployQueue;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -47,7 +46,7 @@ final class RolloutStart {
 
     private final RolloutRequests requests;
     private final NodeRequests parts;
-    private final RolloutAccess rollouts;
+    private final RolloutEngine rollouts;
     private final DeployPlan plan;
     private final Attributes by;
     private final Predicate<String> skipsSyntax;
@@ -231,7 +230,7 @@ final class RolloutStart {
                 requests.after(session.services().catalog(), answer, () -> next.accept(request(changes, uses, terms)));
         List<String> keys = changes.stream().map(KeyChange::key).toList();
         CompletableFuture<Boolean> validated = new SchemaRequests(session).check(changes, terms != null, skipsSyntax);
-        requests.after(validated, answer, () -> parts.rollouts().askUsers(keys, answered));
+        requests.after(validated, answer, () -> parts.rollouts().users().ask(keys, answered));
     }
 
     private RolloutRequest request(
@@ -268,8 +267,10 @@ final class RolloutStart {
 
     private void submit(RolloutRequest request, Answer<?> answer, Consumer<RolloutReport> succeed) {
         String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), ID_DIGITS);
-        rollouts.submit(
-                engine -> engine.start(id, request),
-                answer.then(written -> succeed.accept(requests.report(requests.stored(id)))));
+        parts.keys()
+                .rolloutAccess()
+                .submit(
+                        engine -> engine.start(id, request),
+                        answer.then(written -> succeed.accept(requests.report(requests.stored(id)))));
     }
 }

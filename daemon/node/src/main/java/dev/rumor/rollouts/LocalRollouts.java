@@ -14,11 +14,12 @@ import dev.rumor.services.checks.CheckResults;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.JobRestarts;
+import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
-import dev.rumor.state.usage.Use;
 import dev.rumor.usage.KeyUsers;
 import dev.rumor.usage.LocalUsers;
 import dev.rumor.usage.OpenQuestions;
+import dev.rumor.usage.StagedReads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +30,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +38,7 @@ import org.slf4j.Logger;
 public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
 
     private record Parts(
+            RolloutEngine engine,
             RolloutAccess access,
             PublishedCatalog catalog,
             CheckGates checks,
@@ -54,6 +55,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
     private final Logger log;
 
     private final CommandGates commands;
+    private final StagedReads stagedReads = new StagedReads(this::gateChanged);
     private final LocalUsers localUsers;
     private final AtomicBoolean isCheckPosted = new AtomicBoolean();
     private volatile Map<String, Shown> shown = Map.of();
@@ -71,12 +73,8 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         this.name = name;
         this.loop = loop;
         this.log = log;
-        this.commands = new CommandGates(
-                cluster,
-                System::nanoTime,
-                this::gateChanged,
-                (value, client) -> localUsers().received(value, client));
-        this.localUsers = new LocalUsers(commands::uses, this::gateChanged);
+        this.commands = new CommandGates(cluster, System::nanoTime, this::gateChanged, stagedReads::received);
+        this.localUsers = new LocalUsers(commands::uses, stagedReads);
     }
 
     /// Call this before the node starts. The constructor of the keys already needs this object.
@@ -88,6 +86,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         KeyUsers users = new KeyUsers(queries, localUsers, keys.watchers()::shown, questions);
         parts = new Parts(
                 keys.rollouts(),
+                keys.rolloutAccess(),
                 services.catalog(),
                 checks,
                 new RolloutMonitor(keys, loop, log),
@@ -137,14 +136,9 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         return parts().users();
     }
 
-    /// See [KeyUsers#ask].
-    public void askUsers(List<String> keys, Consumer<Map<String, List<Use>>> result) {
-        users().ask(keys, result);
-    }
-
     @Override
     public OptionalLong receivedNanos(String key) {
-        OptionalLong first = localUsers.firstReceived(key);
+        OptionalLong first = stagedReads.first(key);
         return first.isEmpty()
                 ? first
                 : OptionalLong.of(first.getAsLong() - parts().access().toNanoTime(0));
@@ -152,7 +146,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
 
     @Override
     public boolean hasOtherReader(String key, List<String> names) {
-        return localUsers.hasOtherReader(key, names);
+        return stagedReads.hasOtherReader(key, names);
     }
 
     // --- gates
@@ -201,7 +195,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
     }
 
     private boolean isSoaking(String rollout) {
-        return parts().access().status(rollout).stream()
+        return parts().engine().status(rollout).stream()
                 .flatMap(status -> status.hosts().stream())
                 .noneMatch(host -> host.origin().name().equals(name) && host.phase() == HostPhase.HEALTHY);
     }
@@ -254,7 +248,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
                 .filter(id -> !shown.containsKey(id))
                 .forEach(id -> log.info("this member shows the staged values of the rollout {}", id));
         shown = current;
-        localUsers.setStaged(after);
+        stagedReads.setStaged(after);
         commands.setShown(after.byKey().values().stream()
                 .collect(Collectors.groupingBy(
                         StagedValues::markOf, Collectors.toMap(KeyEntry::key, KeyMapper::value))));
@@ -263,7 +257,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
     }
 
     private Shown describe(String rollout, KeyEntry staged) {
-        Duration soak = parts().access().status(rollout).orElseThrow().soak();
+        Duration soak = parts().engine().status(rollout).orElseThrow().soak();
         return new Shown(StagedValues.markOf(staged), soak);
     }
 

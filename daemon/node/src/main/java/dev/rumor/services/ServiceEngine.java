@@ -48,10 +48,7 @@ public final class ServiceEngine implements NodeFeature {
     /// @param dataDir empty if the node keeps nothing on disk
     /// @param checkNetworks the networks to which checks may connect, in addition to this host
     public record Options(
-            Optional<Path> dataDir, Map<String, String> tags, List<IpNetwork> checkNetworks, boolean allowsScripts) {
-
-        public static final Options DEFAULT = new Options(Optional.empty(), Map.of(), List.of(), false);
-    }
+            Optional<Path> dataDir, Map<String, String> tags, List<IpNetwork> checkNetworks, boolean allowsScripts) {}
 
     private final String name;
     private final LocalHost host;

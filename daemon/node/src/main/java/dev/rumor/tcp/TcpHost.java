@@ -288,7 +288,7 @@ public final class TcpHost implements FeatureHost {
 
     /// The probe opens its connections on an event loop for clients.
     public CheckProbe newProbe() {
-        return new CheckProbe(loops.forClients(), loops.transport.clientChannel());
+        return new CheckProbe(loops.forClients(), loops.transport.clientChannel(), System.getenv());
     }
 
     // --- for the application, on any thread

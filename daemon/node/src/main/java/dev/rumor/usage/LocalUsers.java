@@ -8,7 +8,6 @@ import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.protocol.Event;
-import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.usage.Use;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.migration.FormerRelease;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,10 +50,9 @@ public final class LocalUsers {
     private volatile Optional<UsageFile> file = Optional.empty();
     private volatile Optional<Future<?>> timer = Optional.empty();
 
-    /// @param listener follows the first read of each staged value, and must not block
-    public LocalUsers(Supplier<List<CommandUse>> commands, Runnable listener) {
+    public LocalUsers(Supplier<List<CommandUse>> commands, StagedReads staged) {
         this.commands = commands;
-        this.staged = new StagedReads(listener);
+        this.staged = staged;
     }
 
     /// @param jobs the jobs of this member that are known but have no running watch; safe on any thread
@@ -95,36 +92,17 @@ public final class LocalUsers {
     }
 
     public ReadNotes notesOf(String name, Principal client) {
-        return new ProgramReads(table, value -> received(value, name), open, name, client);
+        return new ProgramReads(table, value -> staged.received(value, name), open, name, client);
     }
 
     /// A gate receives a value with its result, because only then does its scope show whether the value affects it.
     public ReadNotes notesOf(String name, Principal client, JobWatch job) {
         Consumer<KeyValue> receipts = value -> {
             if (!job.isGate() && !ManifestKey.matches(value.key())) {
-                received(value, name);
+                staged.received(value, name);
             }
         };
         return new ProgramReads(table, receipts, open, Interest.clientOfJob(name, job.name()), client);
-    }
-
-    public void received(KeyValue value, String client) {
-        staged.received(value, client);
-    }
-
-    /// Call this before any reader can see the values.
-    public void setStaged(StagedValues values) {
-        staged.setStaged(values);
-    }
-
-    /// The [System#nanoTime] at which a program has first received the value or deletion that is staged now.
-    public OptionalLong firstReceived(String key) {
-        return staged.first(key);
-    }
-
-    /// See [dev.rumor.state.rollout.RolloutHost#hasOtherReader].
-    public boolean hasOtherReader(String key, List<String> names) {
-        return staged.hasOtherReader(key, names);
     }
 
     /// The strongest use of each key, for the plan of a rollout.

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// When a program has first received each staged value. Any thread can use this class.
 ///
 /// A reader passes the staged values of its own snapshot, so a read that races with the staging does not count.
-final class StagedReads {
+public final class StagedReads {
 
     /// More than a rollout can name as its services.
     private static final int MAX_READERS = 64;
@@ -41,12 +41,14 @@ final class StagedReads {
     private final Runnable listener;
     private volatile Map<String, FirstRead> reads = Map.of();
 
-    StagedReads(Runnable listener) {
+    /// @param listener follows the first read of each staged value, and must not block
+    public StagedReads(Runnable listener) {
         this.listener = listener;
     }
 
     /// Call this before any reader can see the values.
-    void setStaged(StagedValues staged) {
+    /// Call this before any reader can see the values.
+    public void setStaged(StagedValues staged) {
         Map<String, FirstRead> next = new HashMap<>();
         staged.byKey().forEach((key, entry) -> {
             RecordId id = KeyMapper.value(entry).id();
@@ -56,18 +58,20 @@ final class StagedReads {
         reads = next;
     }
 
-    OptionalLong first(String key) {
+    /// The [System#nanoTime] at which a program has first received the value or deletion that is staged now.
+    public OptionalLong first(String key) {
         FirstRead read = reads.get(key);
         return read == null ? OptionalLong.empty() : read.nanos;
     }
 
-    boolean hasOtherReader(String key, List<String> names) {
+    /// See [dev.rumor.state.rollout.RolloutHost#hasOtherReader].
+    public boolean hasOtherReader(String key, List<String> names) {
         FirstRead read = reads.get(key);
         return read != null
                 && read.readers.stream().anyMatch(each -> names.stream().noneMatch(each::equalsIgnoreCase));
     }
 
-    void received(KeyValue value, String reader) {
+    public void received(KeyValue value, String reader) {
         FirstRead read = reads.get(value.key());
         if (read == null || !read.id.equals(value.id())) {
             return;

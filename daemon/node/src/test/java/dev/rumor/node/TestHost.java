@@ -10,7 +10,9 @@ import dev.rumor.storage.log.Store;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -45,6 +47,7 @@ public final class TestHost {
     }
 
     static NodeAssembly.Options options(TcpHost.Options tcp, int maxPayload, KeyValues.Options keys) {
-        return new NodeAssembly.Options(tcp, maxPayload, keys, "", ServiceEngine.Options.DEFAULT);
+        return new NodeAssembly.Options(
+                tcp, maxPayload, keys, "", new ServiceEngine.Options(Optional.empty(), Map.of(), List.of(), false));
     }
 }

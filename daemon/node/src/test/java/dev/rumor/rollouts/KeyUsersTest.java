@@ -90,7 +90,7 @@ class KeyUsersTest {
         CompletableFuture<Map<String, List<Use>>> uses = new CompletableFuture<>();
         AssembledNode.of(node)
                 .loop()
-                .execute(() -> AssembledNode.of(node).api().rollouts().askUsers(List.of(keys), uses::complete));
+                .execute(() -> AssembledNode.of(node).api().rollouts().users().ask(List.of(keys), uses::complete));
         return uses;
     }
 

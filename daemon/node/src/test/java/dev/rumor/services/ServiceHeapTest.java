@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,8 +54,13 @@ class ServiceHeapTest {
 
     private final OwnHealth health =
             new OwnHealth(CheckEvidence.NONE, new EvidenceStore(Optional.empty()), Timers.on(executor), notice::set);
-    private final LocalServices services =
-            new LocalServices(store, health, ServiceEngine.Options.DEFAULT, null, executor, NOPLogger.NOP_LOGGER);
+    private final LocalServices services = new LocalServices(
+            store,
+            health,
+            new ServiceEngine.Options(Optional.empty(), Map.of(), List.of(), false),
+            null,
+            executor,
+            NOPLogger.NOP_LOGGER);
 
     @AfterEach
     void close() {

@@ -38,6 +38,7 @@ import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.map.StateMap;
+import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.storage.log.Store;
 import java.io.IOException;
 import java.time.Duration;
@@ -82,16 +83,12 @@ public final class KeyValues implements KeyHealth {
         Status status();
 
         /// The seeds that have not answered since the start. Any thread can call this method.
-        default List<String> silentSeeds() {
-            return List.of();
-        }
+        List<String> silentSeeds();
 
         boolean isLivenessKnown();
 
         /// See [ReplicaInputs#isLogWritable].
-        default boolean isLogWritable() {
-            return true;
-        }
+        boolean isLogWritable();
 
         RolloutAccess.Local rollouts();
 
@@ -112,7 +109,7 @@ public final class KeyValues implements KeyHealth {
     private final KeyWriter writer;
     private final KeyWatchers watchers;
     private final OwnedEntries owned;
-    private final RolloutAccess rollouts;
+    private final RolloutAccess rolloutAccess;
     private final ValidationQueue validations;
 
     /// The rollout of a staged value can have ended meanwhile. Showing the stable value instead would make
@@ -163,7 +160,7 @@ public final class KeyValues implements KeyHealth {
         watchers.oldSnapshots()
                 .start(limitedMemory(map.entries()), options.limits().maxMemory());
         this.owned = new OwnedEntries(this, replica, started, node, loop);
-        this.rollouts = new RolloutAccess(writer, host);
+        this.rolloutAccess = new RolloutAccess(writer, host);
         this.validations = new ValidationQueue(loop);
         this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
     }
@@ -186,8 +183,13 @@ public final class KeyValues implements KeyHealth {
         return history;
     }
 
-    public RolloutAccess rollouts() {
-        return rollouts;
+    /// For reads. A change needs [#rolloutAccess], which appends its record.
+    public RolloutEngine rollouts() {
+        return replica.rollouts();
+    }
+
+    public RolloutAccess rolloutAccess() {
+        return rolloutAccess;
     }
 
     public KeyWatchers watchers() {
@@ -290,7 +292,7 @@ public final class KeyValues implements KeyHealth {
         @Override
         public void changed(List<StateEvent> events) {
             watchers.oldSnapshots().changed(events, limitedMemory(map().entries()));
-            StagedValues staged = rollouts.staged();
+            StagedValues staged = rollouts().staged();
             if (staged != announced) {
                 announced = staged;
                 node.rollouts().stagedChanged(staged);
@@ -354,7 +356,7 @@ public final class KeyValues implements KeyHealth {
     }
 
     private boolean mayShowEndedRollout() {
-        if (rollouts.staged().isEmpty() || !closeReason.isEmpty()) {
+        if (rollouts().staged().isEmpty() || !closeReason.isEmpty()) {
             return false;
         }
         Status status = node.status();
@@ -365,7 +367,8 @@ public final class KeyValues implements KeyHealth {
     }
 
     private void publish(List<StateEvent> events) {
-        watchers.publish(map().snapshot(), watchers.shown().staged().updatedTo(rollouts.staged()), events);
+        watchers.publish(
+                map().snapshot(), watchers.shown().staged().updatedTo(rollouts().staged()), events);
     }
 
     /// Calls the callback when the map contains the values of the cluster, and all changes up to this position.

@@ -4,12 +4,11 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.wire.Sha256;
 import dev.rumor.keys.replica.OwnedEntries;
 import dev.rumor.wire.entries.Registration;
 import dev.rumor.wire.entries.RegistrationCodec;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,11 +75,7 @@ public final class RegistrationStore {
     }
 
     static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
+        return Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
     public Registrations stored() {

@@ -4,7 +4,7 @@ import dev.rumor.net.Loops;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
-import dev.rumor.storage.DurableStore.StoreObserver;
+import dev.rumor.storage.StoreObserver;
 import dev.rumor.storage.log.SegmentReader.ReadResult;
 import java.io.IOException;
 import java.util.List;

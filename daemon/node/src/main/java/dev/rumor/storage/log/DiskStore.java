@@ -13,7 +13,7 @@ import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DirectoryFormat;
 import dev.rumor.storage.Disk;
-import dev.rumor.storage.DurableStore.StoreObserver;
+import dev.rumor.storage.StoreObserver;
 import dev.rumor.storage.log.LogWriter.WriteRequest;
 import dev.rumor.storage.log.LogWriter.WrittenGroup;
 import dev.rumor.storage.log.RetainedSegments.TrimLimits;

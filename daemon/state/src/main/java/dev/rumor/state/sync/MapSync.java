@@ -42,6 +42,7 @@ public final class MapSync {
     /// What the other map had applied at the start.
     private MapProgress progress;
 
+    /// @param number identifies the messages of this comparison
     /// @param isRoutine whether the map is believed to be complete, see [DeletionSync]
     public MapSync(CopyTarget map, long number, boolean isRoutine) {
         this.isRoutine = isRoutine;
