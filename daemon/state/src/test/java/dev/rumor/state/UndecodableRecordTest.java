@@ -59,8 +59,10 @@ class UndecodableRecordTest {
         @Override
         public void send(long link, byte[] message) {
             try {
-                SyncMessage.Request request = (SyncMessage.Request) SyncMessage.decode(message);
-                answers.add(answerFormat.apply(MapSync.answer(request, newerMap).encode()));
+                if (SyncMessage.decode(message) instanceof SyncMessage.Request request) {
+                    answers.add(
+                            answerFormat.apply(MapSync.answer(request, newerMap).encode()));
+                }
             } catch (InvalidStateException e) {
                 throw new AssertionError(e);
             }
