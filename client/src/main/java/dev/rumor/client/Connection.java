@@ -333,7 +333,9 @@ final class Connection implements AutoCloseable {
         String message =
                 failure.getText().isEmpty() ? "the node refused the request without a reason" : failure.getText();
         boolean temporary = failure.getCode() == Failure.Code.CODE_REFUSED;
-        return RumorException.refused(errorCode(failure), message, failure.getRecord(), temporary);
+        RumorException refused = RumorException.refused(errorCode(failure), message, failure.getRecord(), temporary);
+        var value = failure.getValueRefusal();
+        return failure.hasValueRefusal() ? refused.quoting(value.getKey(), value.getTextWithoutValue()) : refused;
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.rumor.client;
 
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ValueRefusal;
 import java.time.Duration;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// A request failed, or its result is unknown. Applications can show the message to their users.
 public final class RumorException extends RuntimeException {
@@ -27,6 +30,7 @@ public final class RumorException extends RuntimeException {
     private final ErrorCode code;
     private final int recordIndex;
     private final boolean temporary;
+    private @Nullable ValueRefusal refusal;
 
     private RumorException(
             Kind kind, ErrorCode code, String message, int recordIndex, boolean temporary, Throwable cause) {
@@ -79,6 +83,19 @@ public final class RumorException extends RuntimeException {
         return code == ErrorCode.OUTCOME_UNKNOWN
                 ? new RumorException(kind, ErrorCode.UNREACHABLE, getMessage(), 0, temporary, getCause())
                 : this;
+    }
+
+    /// The same failure, with a second message for [#messageHiding] this key.
+    public RumorException quoting(String key, String messageWithoutValue) {
+        RumorException failure = new RumorException(kind, code, getMessage(), recordIndex, temporary, getCause());
+        failure.refusal = new ValueRefusal(key, messageWithoutValue);
+        return failure;
+    }
+
+    /// The message for a log that must not contain the values of some keys. If the node has refused a value, its own
+    /// message can quote that value.
+    public String messageHiding(Predicate<String> keys) {
+        return refusal != null && keys.test(refusal.key()) ? refusal.textWithoutValue() : getMessage();
     }
 
     public Kind kind() {

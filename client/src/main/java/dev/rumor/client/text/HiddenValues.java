@@ -15,6 +15,9 @@ public final class HiddenValues {
     public static final String VALUE = "(hidden)";
     public static final String DETAILS = "--hide-values hides the details";
 
+    /// Stands for the key of a text that a parser has refused.
+    public static final String UNKNOWN_KEY = "";
+
     private final Predicate<String> keys;
     private final boolean hidesAny;
 
@@ -30,15 +33,6 @@ public final class HiddenValues {
 
     public boolean hides(String key) {
         return keys.test(key);
-    }
-
-    /// Shortens a message that ends with the refusal of a hidden value.
-    public String filter(String message) {
-        return ValueRefusal.parse(message)
-                .filter(refusal -> hides(refusal.key()))
-                .map(refusal ->
-                        refusal.summary() + ": " + DETAILS + (refusal.isOfSyntax() ? ValueRefusal.SYNTAX_ADVICE : ""))
-                .orElse(message);
     }
 
     /// Chooses the reason of a rollout or of a host.

@@ -2,6 +2,7 @@ package dev.rumor.api;
 
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.text.ShortList;
+import dev.rumor.client.text.ValueRefusal;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -29,6 +30,7 @@ public final class NodeException extends RuntimeException {
     private final int index;
     private final @Nullable String currentId;
     private final Obstacle obstacle;
+    private @Nullable ValueRefusal refusal;
 
     private NodeException(ErrorCode code, String message, int index, @Nullable String currentId, Obstacle obstacle) {
         super(message, null, false, false);
@@ -45,6 +47,12 @@ public final class NodeException extends RuntimeException {
     /// @param index see [#index]
     public NodeException(ErrorCode code, String message, int index) {
         this(code, message, index, null, Obstacle.NONE);
+    }
+
+    public static NodeException invalidValue(String message, int index, ValueRefusal refusal) {
+        NodeException failure = new NodeException(ErrorCode.INVALID, message, index);
+        failure.refusal = refusal;
+        return failure;
     }
 
     public static NodeException stopped() {
@@ -76,6 +84,20 @@ public final class NodeException extends RuntimeException {
         return cause instanceof NodeException known
                 ? known
                 : new NodeException(ErrorCode.OUTCOME_UNKNOWN, "internal error: " + cause);
+    }
+
+    /// Adds to the message, and to that of [#valueRefusal].
+    public NodeException extended(ErrorCode newCode, String before, String after) {
+        NodeException failure = new NodeException(newCode, before + getMessage() + after, index);
+        failure.refusal = valueRefusal()
+                .map(each -> new ValueRefusal(each.key(), before + each.textWithoutValue() + after))
+                .orElse(null);
+        return failure;
+    }
+
+    /// Present if the message can quote the value of a key.
+    public Optional<ValueRefusal> valueRefusal() {
+        return Optional.ofNullable(refusal);
     }
 
     public ErrorCode code() {

@@ -166,7 +166,10 @@ public final class Rumor implements AutoCloseable {
     }
 
     static RumorException translate(NodeException failure) {
-        return RumorException.of(failure.code(), failure.getMessage());
+        RumorException refused = RumorException.of(failure.code(), failure.getMessage());
+        return failure.valueRefusal()
+                .map(value -> refused.quoting(value.key(), value.textWithoutValue()))
+                .orElse(refused);
     }
 
     /// The methods for broadcasts report an invalid record at once, and other failures in their future.

@@ -242,8 +242,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     }
 
     private static NodeException partial(String done, Throwable failure) {
-        String reason = NodeException.of(failure).getMessage();
-        return new NodeException(ErrorCode.OUTCOME_UNKNOWN, done + ": " + reason);
+        return NodeException.of(failure).extended(ErrorCode.OUTCOME_UNKNOWN, done + ": ", "");
     }
 
     @Override

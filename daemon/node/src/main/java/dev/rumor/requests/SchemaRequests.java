@@ -1,6 +1,5 @@
 package dev.rumor.requests;
 
-import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Schemas;
 import dev.rumor.api.WriteNote;
@@ -132,8 +131,7 @@ record SchemaRequests(ClientSession session) implements Schemas {
                 answer,
                 () -> rules.findRefusal(changes, false)
                         .ifPresentOrElse(
-                                refusal -> answer.failed(new NodeException(
-                                        refusal.code(), refusal.getMessage() + hint, refusal.index())),
+                                refusal -> answer.failed(refusal.extended(refusal.code(), "", hint)),
                                 () -> whenWritable(answer, write)));
     }
 

@@ -174,8 +174,10 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         }
         CompletableFuture<T> filtered = request.exceptionally(failure -> {
             NodeException known = NodeException.of(failure);
-            String message = hidden.filter(String.valueOf(known.getMessage()));
-            throw message.equals(known.getMessage()) ? known : new NodeException(known.code(), message, known.index());
+            throw known.valueRefusal()
+                    .filter(refusal -> hidden.hides(refusal.key()))
+                    .map(refusal -> new NodeException(known.code(), refusal.textWithoutValue(), known.index()))
+                    .orElse(known);
         });
         filtered.whenComplete((result, failure) -> request.cancel(false));
         return filtered;

@@ -7,12 +7,20 @@ final class InvalidValueException extends RuntimeException {
     private static final long serialVersionUID = 1;
     static final int MAX_CHARACTERS = 500;
 
+    private final String position;
+
     InvalidValueException(String problem) {
+        this(problem, "");
+    }
+
+    private InvalidValueException(String problem, String position) {
         super(TerminalText.escape(shorten(problem, MAX_CHARACTERS)), null, false, false);
+        this.position = position;
     }
 
     static InvalidValueException at(long line, long column, String problem) {
-        return new InvalidValueException("at line " + line + ", column " + column + ": " + problem);
+        String position = "at line " + line + ", column " + column + ": ";
+        return new InvalidValueException(position + problem, position);
     }
 
     /// @param before the text that precedes the problem
@@ -24,6 +32,15 @@ final class InvalidValueException extends RuntimeException {
     /// @param pointer a JSON pointer
     static String place(String pointer) {
         return pointer.isEmpty() ? "at the top level: " : "at " + pointer + ": ";
+    }
+
+    InvalidValueException withHint(String hint) {
+        return new InvalidValueException(problem() + "; " + hint, position);
+    }
+
+    /// The beginning of [#problem] that names the line and the column, or an empty string.
+    String position() {
+        return position;
     }
 
     String problem() {

@@ -4,6 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.SchemaRule;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.ValueRefusal;
 import dev.rumor.state.entry.Draft;
@@ -14,6 +15,8 @@ import java.util.function.Predicate;
 
 /// The rules of a map at one moment.
 public final class RuleSet {
+    static final String SYNTAX_ADVICE = "; if its program accepts it, name the key in --skip-syntax-check";
+
     public static final RuleSet EMPTY = new RuleSet(List.of(), List.of());
 
     /// Each write is compared with all patterns.
@@ -88,33 +91,31 @@ public final class RuleSet {
         return findRefusal(changes, checksSyntax, key -> false);
     }
 
-    /// Clients read the message of the failure with [ValueRefusal].
-    ///
     /// @param skipsSyntax the keys to which `checksSyntax` does not apply
     public Optional<NodeException> findRefusal(
             List<KeyChange> changes, boolean checksSyntax, Predicate<String> skipsSyntax) {
         return CpuBudget.call(CpuBudget.LIMIT, () -> {
             for (int k = 0; k < changes.size(); k++) {
-                KeyChange change = changes.get(k);
-                Optional<String> problem =
-                        change.value() == null ? Optional.empty() : findProblem(change, checksSyntax, skipsSyntax);
-                if (problem.isPresent()) {
-                    String message = "the value of '" + change.key() + "' " + problem.get();
-                    return Optional.of(new NodeException(ErrorCode.INVALID, message, k));
+                Optional<NodeException> refusal = changes.get(k).value() == null
+                        ? Optional.empty()
+                        : findRefusal(changes.get(k), k, checksSyntax, skipsSyntax);
+                if (refusal.isPresent()) {
+                    return refusal;
                 }
             }
             return Optional.empty();
         });
     }
 
-    private Optional<String> findProblem(KeyChange change, boolean checksSyntax, Predicate<String> skipsSyntax) {
+    private Optional<NodeException> findRefusal(
+            KeyChange change, int index, boolean checksSyntax, Predicate<String> skipsSyntax) {
         for (ValueRule rule : rules) {
-            Optional<String> problem =
+            Optional<InvalidValueException> problem =
                     rule.matches(change.key()) ? rule.findProblem(change.key(), change.value()) : Optional.empty();
             if (problem.isPresent()) {
                 SchemaRule broken = rule.definition();
-                return Optional.of(
-                        "breaks the rule '" + broken.pattern() + "' (" + broken.format() + "): " + problem.get());
+                String verdict = "breaks the rule '" + broken.pattern() + "' (" + broken.format() + ")";
+                return Optional.of(refusal(change.key(), index, verdict, problem.get(), ""));
             }
         }
         return ValueSyntax.ofKey(change.key())
@@ -125,6 +126,15 @@ public final class RuleSet {
                         syntax.check(ValueSyntax.decode(change.value()));
                     }
                 }))
-                .map(problem -> "lacks the format of its extension: " + problem + ValueRefusal.SYNTAX_ADVICE);
+                .map(problem ->
+                        refusal(change.key(), index, "lacks the format of its extension", problem, SYNTAX_ADVICE));
+    }
+
+    /// The commands of release 0.7 hide a value by the words before the problem.
+    private static NodeException refusal(
+            String key, int index, String verdict, InvalidValueException problem, String advice) {
+        String start = "the value of '" + key + "' " + verdict + ": ";
+        ValueRefusal refusal = new ValueRefusal(key, start + problem.position() + HiddenValues.DETAILS + advice);
+        return NodeException.invalidValue(start + problem.problem() + advice, index, refusal);
     }
 }

@@ -77,7 +77,7 @@ public final class ValueRule {
 
     /// @throws NodeException if a client may not set this rule
     public void requireValid() {
-        Optional<String> problem = CpuBudget.call(
+        Optional<InvalidValueException> problem = CpuBudget.call(
                 CpuBudget.LIMIT,
                 () -> problemOf(() -> {
                     checkSize("pattern", definition.pattern(), MAX_PATTERN_BYTES);
@@ -89,7 +89,8 @@ public final class ValueRule {
                     compile();
                 }));
         if (problem.isPresent()) {
-            throw new NodeException(ErrorCode.INVALID, "invalid rule: " + problem.get());
+            throw new NodeException(
+                    ErrorCode.INVALID, "invalid rule: " + problem.get().problem());
         }
     }
 
@@ -127,9 +128,10 @@ public final class ValueRule {
     }
 
     /// Needs a [CpuBudget]. A rule that this node cannot compile refuses all values.
-    Optional<String> findProblem(String key, byte[] value) {
+    Optional<InvalidValueException> findProblem(String key, byte[] value) {
         return CpuBudget.call(CpuBudget.LIMIT, () -> problemOf(this::compile))
-                .map(problem -> "this node cannot use the rule; upgrade the node or replace the rule: " + problem)
+                .map(invalid -> new InvalidValueException(
+                        "this node cannot use the rule; upgrade the node or replace the rule: " + invalid.problem()))
                 .or(() -> problemOf(() -> check(key, ValueSyntax.decode(value))));
     }
 
@@ -147,16 +149,16 @@ public final class ValueRule {
     }
 
     /// A failure of a library is a problem too, so that no value passes without its check.
-    static Optional<String> problemOf(Runnable check) {
+    static Optional<InvalidValueException> problemOf(Runnable check) {
         try {
             CpuBudget.check();
             check.run();
             return Optional.empty();
         } catch (InvalidValueException e) {
-            return Optional.of(e.problem());
+            return Optional.of(e);
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             return Optional.of(
-                    new InvalidValueException("the validator has failed: " + ValidationLibraries.explain(e)).problem());
+                    new InvalidValueException("the validator has failed: " + ValidationLibraries.explain(e)));
         }
     }
 
@@ -175,8 +177,9 @@ public final class ValueRule {
             KeyEntry entry = rest.next();
             if (System.nanoTime() - start < within.toNanos()) {
                 checked++;
-                Optional<String> problem =
-                        CpuBudget.call(CpuBudget.LIMIT, () -> findProblem(entry.key(), entry.value()));
+                Optional<String> problem = CpuBudget.call(
+                                CpuBudget.LIMIT, () -> findProblem(entry.key(), entry.value()))
+                        .map(InvalidValueException::problem);
                 if (problem.isPresent() && invalid++ < MAX_VIOLATIONS && characters < MAX_REPORT_CHARACTERS) {
                     characters += entry.key().length() + problem.get().length();
                     violations.add(KeyResults.violation(entry.key(), problem.get()));

@@ -64,8 +64,8 @@ enum ValueSyntax {
             int space = text.indexOf('\u00a0');
             throw space < 0
                     ? e
-                    : new InvalidValueException(e.problem() + "; "
-                            + InvalidValueException.after(text.substring(0, space), "a no-break space counts as text")
+                    : e.withHint(
+                            InvalidValueException.after(text.substring(0, space), "a no-break space counts as text")
                                     .problem());
         }
     }

@@ -472,7 +472,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         if (failure.code() == ErrorCode.DENIED) {
             transport.denied(channel, failure.getMessage());
         }
-        return Reply.Failed.of(id, failure.code(), failure.getMessage(), failure.index());
+        return Reply.Failed.of(id, failure.code(), failure.getMessage(), failure.index())
+                .with(failure.valueRefusal());
     }
 
     private OrderedReply enqueue(long bytes) {

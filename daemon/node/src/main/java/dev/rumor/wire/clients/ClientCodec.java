@@ -346,8 +346,12 @@ public final class ClientCodec {
     }
 
     private static Failure.Builder failure(Reply.Failed failed) {
-        return Failure.newBuilder()
-                .setCode(
+        Failure.Builder failure = Failure.newBuilder();
+        failed.refusal()
+                .ifPresent(value -> failure.getValueRefusalBuilder()
+                        .setKey(value.key())
+                        .setTextWithoutValue(value.textWithoutValue()));
+        return failure.setCode(
                         switch (failed.code()) {
                             case INVALID -> Failure.Code.CODE_INVALID;
                             case REFUSED -> Failure.Code.CODE_REFUSED;

@@ -12,6 +12,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
+import dev.rumor.client.text.ValueRefusal;
 import dev.rumor.proto.client.v2.ClientReply;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,12 @@ public sealed interface Reply {
     /// @param text a message for users
     /// @param record for a broadcast, the index of the record that caused the failure
     /// @param error the cause; clients of release 0.2 know only `code`
-    record Failed(long id, Code code, String text, int record, ErrorCode error) implements Reply {
+    record Failed(long id, Code code, String text, int record, ErrorCode error, Optional<ValueRefusal> refusal)
+            implements Reply {
+
+        public Failed(long id, Code code, String text, int record, ErrorCode error) {
+            this(id, code, text, record, error, Optional.empty());
+        }
 
         public Failed(long id, Code code, String text, int record) {
             this(
@@ -66,6 +72,10 @@ public sealed interface Reply {
                 case NEEDS_UPGRADE, QUOTA, NOT_READY, OVERLOADED, STOPPED, UNREACHABLE, OUTCOME_UNKNOWN -> Code.REFUSED;
             };
             return new Failed(id, code, text, record, error);
+        }
+
+        public Failed with(Optional<ValueRefusal> ofValue) {
+            return new Failed(id, code, text, record, error, ofValue);
         }
 
         public enum Code {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.text.KeyPattern;
-import dev.rumor.client.text.ValueRefusal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
@@ -126,7 +125,7 @@ class RuleSetTest {
         }
         assertThat(check("json", "{")).isEqualTo("ok");
         assertThat(check("a.json", new byte[] {'"', (byte) 0xe4, '"'}))
-                .endsWith("column 2: the text is not UTF-8" + ValueRefusal.SYNTAX_ADVICE);
+                .endsWith("column 2: the text is not UTF-8" + RuleSet.SYNTAX_ADVICE);
     }
 
     @ParameterizedTest
@@ -271,7 +270,10 @@ class RuleSetTest {
     private static void assertRunsOutOfTime(String schema, String value) {
         CompiledSchema compiled = CpuBudget.call(CpuBudget.LIMIT, () -> new CompiledSchema(schema));
         List<JsonNode> documents = ValueSyntax.JSON.parse(value);
-        assertThat(CpuBudget.call(Duration.ofMillis(100), () -> ValueRule.problemOf(() -> compiled.check(documents))))
+        assertThat(CpuBudget.call(
+                        Duration.ofMillis(100),
+                        () -> ValueRule.problemOf(() -> compiled.check(documents))
+                                .map(InvalidValueException::problem)))
                 .get()
                 .asString()
                 .contains("the validation exceeds its limit");

@@ -85,7 +85,7 @@ public final class CommandLineSetup {
 
     private static int printFailure(Exception failure, Stdio stdio, HiddenValues hidden) throws Exception {
         if (failure instanceof RumorException known) {
-            stdio.printError(hidden.filter(known.getMessage()));
+            stdio.printError(known.messageHiding(key -> !key.equals(HiddenValues.UNKNOWN_KEY) && hidden.hides(key)));
             return ExitCode.of(known).number();
         }
         if (failure instanceof Output.PipeClosedException) {

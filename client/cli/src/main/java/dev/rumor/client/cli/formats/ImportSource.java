@@ -6,7 +6,6 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Quantity;
 import java.io.BufferedReader;
@@ -15,8 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,7 +30,6 @@ public final class ImportSource {
                     + "files remain.";
 
     private static final String STANDARD_INPUT = "-";
-    private static final Pattern PARSER_ERROR = Pattern.compile("(line \\d+|invalid \\w+): ");
 
     private final ImportDialect dialect = new ImportDialect();
     private final SkippedKeys skipped = new SkippedKeys();
@@ -109,7 +105,7 @@ public final class ImportSource {
         try {
             keys = readPath(stdio);
         } catch (RumorException e) {
-            throw hide.values().hidesAny() ? withoutDetails(e) : e;
+            throw hide.values().hidesAny() ? RumorException.of(e.code(), e.messageHiding(any -> true)) : e;
         } catch (InvalidTextException e) {
             throw RumorException.failed("cannot read " + name() + ": " + e.getMessage()
                     + "; name its encoding, as in --encoding ISO-8859-1 or UTF-16LE");
@@ -136,14 +132,6 @@ public final class ImportSource {
 
     private String name() {
         return path.equals(STANDARD_INPUT) ? "standard input" : path;
-    }
-
-    /// A parser can quote its input before the key is known, as for the password `*abc`, which is an alias in YAML.
-    private static RumorException withoutDetails(RumorException failure) {
-        Matcher place = PARSER_ERROR.matcher(String.valueOf(failure.getMessage()));
-        return place.lookingAt()
-                ? RumorException.failed("cannot parse the input: " + place.group() + HiddenValues.DETAILS)
-                : failure;
     }
 
     private InputKey rename(InputKey input) {

@@ -38,7 +38,7 @@ final class TomlDocuments {
                     .replaceAll(", from `[^`]*`", "")
                     .replace("Unknown token", "unexpected text; a string needs quotes");
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            throw InputError.at(line, "invalid TOML: " + pastedText(text, line).orElse(KeyWording.shorten(problem)));
+            throw InputError.ofParser(line, "TOML", pastedText(text, line).orElse(KeyWording.shorten(problem)));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.formats;
 
-import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,9 +63,9 @@ public final class YamlDocuments {
         try {
             return new YamlDocuments(text).documents();
         } catch (MarkedYamlEngineException e) {
-            throw InputError.at(line(e.getProblemMark()), "invalid YAML: " + e.getProblem());
+            throw InputError.ofParser(line(e.getProblemMark()), "YAML", e.getProblem());
         } catch (YamlEngineException | IllegalArgumentException e) {
-            throw RumorException.failed("invalid YAML: " + e.getMessage());
+            throw InputError.ofParser(0, "YAML", e.getMessage());
         }
     }
 
