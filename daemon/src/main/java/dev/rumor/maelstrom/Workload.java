@@ -3,7 +3,6 @@ package dev.rumor.maelstrom;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// A workload of Maelstrom.
 public enum Workload {
@@ -22,14 +21,6 @@ public enum Workload {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// @throws IllegalArgumentException with a message that lists the workloads
-    public static Workload parse(String text) {
-        return Arrays.stream(values())
-                .filter(each -> each.toString().equals(text))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(choices() + ", not '" + text + "'"));
-    }
-
     /// Finds the workload in the command line of Maelstrom, for example `maelstrom test -w g-set ...`.
     public static Optional<Workload> requestedBy(String... commandLine) {
         for (int k = 1; k < commandLine.length && !commandLine[k - 1].equals("--"); k++) {
@@ -41,9 +32,5 @@ public enum Workload {
             }
         }
         return Optional.empty();
-    }
-
-    public static String choices() {
-        return Arrays.stream(values()).map(Workload::toString).collect(Collectors.joining(", "));
     }
 }

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// A self-contained HTML page about a simulation. The same options give the same page.
@@ -63,7 +65,7 @@ public final class SimulationReport {
                 .put(
                         "bytes",
                         result.timeline().bytes().stream()
-                                .map(SimulationReport::join)
+                                .map(SimulationReport::rounded)
                                 .toList())
                 .put(
                         "faults",
@@ -87,10 +89,12 @@ public final class SimulationReport {
     }
 
     /// The values are rounded, because the page only draws them.
-    private static String join(List<Double> values) {
-        StringBuilder text = new StringBuilder();
-        values.forEach(each -> text.append(text.isEmpty() ? "" : " ").append(Math.round(each)));
-        return text.toString();
+    private static String rounded(List<Double> values) {
+        return join(values, Math::round);
+    }
+
+    private static <T> String join(List<T> values, Function<T, Object> format) {
+        return values.stream().map(format).map(String::valueOf).collect(Collectors.joining(" "));
     }
 
     private static JsonObject partition(ExperimentPlan.Span span) {
@@ -115,20 +119,11 @@ public final class SimulationReport {
     }
 
     private static JsonObject propagation(ExperimentResult.Propagation propagation) {
-        StringBuilder millis = new StringBuilder();
-        propagation
-                .millis()
-                .forEach(each -> millis.append(millis.isEmpty() ? "" : " ")
-                        .append(each < 0 ? "-" : String.valueOf(Math.round(each * 10) / 10.0)));
-        StringBuilder from = new StringBuilder();
-        propagation
-                .from()
-                .forEach(each -> from.append(from.isEmpty() ? "" : " ").append(each));
         return new JsonObject()
                 .put("record", propagation.record())
                 .put("at", propagation.seconds())
                 .put("origin", propagation.origin())
-                .put("millis", millis.toString())
-                .put("from", from.toString());
+                .put("millis", join(propagation.millis(), each -> each < 0 ? "-" : Math.round(each * 10) / 10.0))
+                .put("from", join(propagation.from(), String::valueOf));
     }
 }

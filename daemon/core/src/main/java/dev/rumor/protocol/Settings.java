@@ -161,45 +161,32 @@ public record Settings(
     }
 
     public Settings withGossip(Gossip newGossip) {
-        return with(newGossip, tree, retention, deliveryBudget, isEphemeral, forgetAfter, fixedMembers);
+        return with(newGossip, tree, retention, deliveryBudget, isEphemeral, forgetAfter, failureTimeout, fixedMembers);
     }
 
     public Settings withTree(Tree newTree) {
-        return with(gossip, newTree, retention, deliveryBudget, isEphemeral, forgetAfter, fixedMembers);
+        return with(gossip, newTree, retention, deliveryBudget, isEphemeral, forgetAfter, failureTimeout, fixedMembers);
     }
 
     public Settings withRetention(Retention newRetention) {
-        return with(gossip, tree, newRetention, deliveryBudget, isEphemeral, forgetAfter, fixedMembers);
+        return with(gossip, tree, newRetention, deliveryBudget, isEphemeral, forgetAfter, failureTimeout, fixedMembers);
     }
 
     public Settings withDeliveryBudget(Duration newBudget) {
-        return with(gossip, tree, retention, newBudget, isEphemeral, forgetAfter, fixedMembers);
+        return with(gossip, tree, retention, newBudget, isEphemeral, forgetAfter, failureTimeout, fixedMembers);
     }
 
     public Settings withForgetAfter(boolean newEphemeral, Duration newForgetAfter) {
-        return with(gossip, tree, retention, deliveryBudget, newEphemeral, newForgetAfter, fixedMembers);
+        return with(
+                gossip, tree, retention, deliveryBudget, newEphemeral, newForgetAfter, failureTimeout, fixedMembers);
     }
 
     public Settings withFixedMembers(List<String> newMembers) {
-        return with(gossip, tree, retention, deliveryBudget, isEphemeral, forgetAfter, newMembers);
+        return with(gossip, tree, retention, deliveryBudget, isEphemeral, forgetAfter, failureTimeout, newMembers);
     }
 
     public Settings withFailureTimeout(Duration newTimeout) {
-        return new Settings(
-                name,
-                cluster,
-                addresses,
-                hasSeeds,
-                isEphemeral,
-                gossip,
-                tree,
-                retention,
-                maxPayload,
-                deliveryBudget,
-                forgetAfter,
-                newTimeout,
-                fixedMembers,
-                software);
+        return with(gossip, tree, retention, deliveryBudget, isEphemeral, forgetAfter, newTimeout, fixedMembers);
     }
 
     private Settings with(
@@ -209,6 +196,7 @@ public record Settings(
             Duration newBudget,
             boolean newEphemeral,
             Duration newForgetAfter,
+            Duration newTimeout,
             List<String> newMembers) {
         return new Settings(
                 name,
@@ -222,7 +210,7 @@ public record Settings(
                 maxPayload,
                 newBudget,
                 newForgetAfter,
-                failureTimeout,
+                newTimeout,
                 newMembers,
                 software);
     }

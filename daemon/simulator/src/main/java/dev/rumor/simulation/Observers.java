@@ -8,59 +8,47 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.map.Snapshot;
 import dev.rumor.state.map.StagedValues;
-import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Calls all observers of a simulation in the order in which they were added.
 final class Observers implements SimulationObserver {
 
-    private SimulationObserver[] observers = {};
+    /// The methods for each event and each message use loops, so that they create no lambdas.
+    private final List<SimulationObserver> observers = new CopyOnWriteArrayList<>();
 
     void add(SimulationObserver observer) {
-        observers = Arrays.copyOf(observers, observers.length + 1);
-        observers[observers.length - 1] = observer;
+        observers.add(observer);
     }
 
     @Override
     public void storedBeforeStart(Run run) {
-        for (SimulationObserver observer : observers) {
-            observer.storedBeforeStart(run);
-        }
+        observers.forEach(each -> each.storedBeforeStart(run));
     }
 
     @Override
     public void processStarted(SimulatedHost host) {
-        for (SimulationObserver observer : observers) {
-            observer.processStarted(host);
-        }
+        observers.forEach(each -> each.processStarted(host));
     }
 
     @Override
     public void processEnded(SimulatedHost host, String reason) {
-        for (SimulationObserver observer : observers) {
-            observer.processEnded(host, reason);
-        }
+        observers.forEach(each -> each.processEnded(host, reason));
     }
 
     @Override
     public void processPaused(SimulatedHost host) {
-        for (SimulationObserver observer : observers) {
-            observer.processPaused(host);
-        }
+        observers.forEach(each -> each.processPaused(host));
     }
 
     @Override
     public void processResumed(SimulatedHost host) {
-        for (SimulationObserver observer : observers) {
-            observer.processResumed(host);
-        }
+        observers.forEach(each -> each.processResumed(host));
     }
 
     @Override
     public void broadcastRequested(SimulatedHost host, long request, int records) {
-        for (SimulationObserver observer : observers) {
-            observer.broadcastRequested(host, request, records);
-        }
+        observers.forEach(each -> each.broadcastRequested(host, request, records));
     }
 
     @Override
@@ -72,51 +60,37 @@ final class Observers implements SimulationObserver {
 
     @Override
     public void recordsEncoded(SimulatedHost host, Run run) {
-        for (SimulationObserver observer : observers) {
-            observer.recordsEncoded(host, run);
-        }
+        observers.forEach(each -> each.recordsEncoded(host, run));
     }
 
     @Override
     public void keysWritten(SimulatedHost host, long request, StateRecord record) {
-        for (SimulationObserver observer : observers) {
-            observer.keysWritten(host, request, record);
-        }
+        observers.forEach(each -> each.keysWritten(host, request, record));
     }
 
     @Override
     public void keysChanged(SimulatedHost host, List<StateEvent> events) {
-        for (SimulationObserver observer : observers) {
-            observer.keysChanged(host, events);
-        }
+        observers.forEach(each -> each.keysChanged(host, events));
     }
 
     @Override
     public void stagedChanged(SimulatedHost host, StagedValues staged) {
-        for (SimulationObserver observer : observers) {
-            observer.stagedChanged(host, staged);
-        }
+        observers.forEach(each -> each.stagedChanged(host, staged));
     }
 
     @Override
     public void readinessChanged(SimulatedHost host, boolean isReady) {
-        for (SimulationObserver observer : observers) {
-            observer.readinessChanged(host, isReady);
-        }
+        observers.forEach(each -> each.readinessChanged(host, isReady));
     }
 
     @Override
     public void mapSaved(SimulatedHost host, Snapshot map) {
-        for (SimulationObserver observer : observers) {
-            observer.mapSaved(host, map);
-        }
+        observers.forEach(each -> each.mapSaved(host, map));
     }
 
     @Override
     public void diskCorrupted(SimulatedHost host, Run run) {
-        for (SimulationObserver observer : observers) {
-            observer.diskCorrupted(host, run);
-        }
+        observers.forEach(each -> each.diskCorrupted(host, run));
     }
 
     @Override
@@ -142,15 +116,11 @@ final class Observers implements SimulationObserver {
 
     @Override
     public void faultInjected(String description) {
-        for (SimulationObserver observer : observers) {
-            observer.faultInjected(description);
-        }
+        observers.forEach(each -> each.faultInjected(description));
     }
 
     @Override
     public void commitBegan(SimulatedHost host) {
-        for (SimulationObserver observer : observers) {
-            observer.commitBegan(host);
-        }
+        observers.forEach(each -> each.commitBegan(host));
     }
 }

@@ -72,9 +72,9 @@ public final class SimulatedHost implements Endpoint {
         this.disk = disk;
         this.random = random;
         this.lateLoop = new LateLoop(simulation.queue(), random, this::pause);
-        this.syncDelay = simulation.options().syncDelay();
+        this.syncDelay = simulation.options().disks().syncDelay();
         this.zone = simulation.options().zones().zoneOf(number);
-        this.readDelay = simulation.options().readDelay();
+        this.readDelay = simulation.options().disks().readDelay();
         this.isEphemeral = simulation.settings(name, false, software).isEphemeral();
     }
 
@@ -183,7 +183,7 @@ public final class SimulatedHost implements Endpoint {
         node = null;
         ending.end(isClean, isSilent);
         if (isEphemeral) {
-            disk = new SimulatedDisk(simulation.options().keepsDiskHistory());
+            disk = new SimulatedDisk(simulation.options().disks().keepsHistory());
         }
         simulation.observers().processEnded(this, reason);
     }

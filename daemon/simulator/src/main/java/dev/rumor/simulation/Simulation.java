@@ -90,7 +90,7 @@ public final class Simulation {
         InitialEntries members = hasInitialMembers() ? new InitialEntries(initialMembers()) : null;
         for (int k = 0; k < options.hosts(); k++) {
             SimulatedDisk disk =
-                    members == null ? new SimulatedDisk(options.keepsDiskHistory()) : memberDisk(members, k);
+                    members == null ? new SimulatedDisk(options.disks().keepsHistory()) : memberDisk(members, k);
             SimulatedHost host = new SimulatedHost(this, k, names.get(k), disk, random.split());
             hosts.add(host);
             hostsByName.put(host.name(), host);
@@ -99,7 +99,7 @@ public final class Simulation {
 
     private SimulatedDisk memberDisk(InitialEntries members, int host) {
         return new SimulatedDisk(
-                options.keepsDiskHistory(), members.list().get(host).origin(), members);
+                options.disks().keepsHistory(), members.list().get(host).origin(), members);
     }
 
     private boolean hasInitialMembers() {

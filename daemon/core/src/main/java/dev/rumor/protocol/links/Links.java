@@ -716,6 +716,12 @@ public final class Links implements Timed {
         return accepted.get(name);
     }
 
+    /// The link to the process that writes under this origin, or null.
+    public Link to(Origin origin) {
+        Link link = to(origin.name());
+        return link != null && link.isTo(origin) ? link : null;
+    }
+
     /// The accepted link with this number, or null.
     public Link get(long id) {
         Link link = links.get(id);

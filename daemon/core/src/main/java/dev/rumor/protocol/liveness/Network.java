@@ -19,7 +19,7 @@ public interface Network {
 
     Collection<? extends Peer> peers();
 
-    /// Whether the cluster forms a tree, and all members understand offers.
+    /// Whether the cluster forms a tree.
     boolean usesOffers();
 
     /// The parent and the children of this node.

@@ -102,11 +102,6 @@ public final class Node implements Links.Listener, Routing.Listener {
     private boolean isBehind;
     private long alarm = Context.NEVER;
 
-    /// Creates a node without security, which believes all peers.
-    public Node(Settings settings, RandomGenerator random) {
-        this(settings, random, null);
-    }
-
     /// @param random the only source of random numbers
     /// @param signatures null without security
     public Node(Settings settings, RandomGenerator random, Signatures signatures) {
@@ -203,7 +198,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     public List<Effect> handle(Event event, long now) {
         context.begin(now);
         if (!context.isStopped()) {
-            liveness.checkClock(event instanceof Event.AlarmExpired);
+            liveness.heartbeats().checkClock(event instanceof Event.AlarmExpired);
             dispatch(event);
         }
         if (!context.isStopped()) {
@@ -223,7 +218,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 sender.stop();
                 identity.stop();
                 presence.setDetail(Details.STOPPED, "true");
-                liveness.stop(stop.isHostStopping());
+                liveness.heartbeats().stop(stop.isHostStopping());
             }
             case Event.Connected connected -> links.connected(connected.link(), connected.isDialler());
             case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
@@ -264,7 +259,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
             case Event.ErasureRequested erasure -> retention.erase(erasure.records());
             case Event.ChangesPending pending -> logs.pending(pending);
-            case Event.HealthChanged health -> liveness.announce(health.notice());
+            case Event.HealthChanged health -> liveness.heartbeats().announce(health.notice());
             case Event.DetailChanged detail -> changed(detail);
             case Event.DiskChanged changed -> disk.changed(changed);
             case Event.StoreFailed failed -> context.stop(failed.reason());
@@ -383,9 +378,9 @@ public final class Node implements Links.Listener, Routing.Listener {
         switch (received) {
             case Message.Ping ping -> context.send(link, new Message.Pong(ping.number()));
             case Message.Pong pong -> departures.received(link, pong);
-            case Message.Heartbeat heartbeat -> liveness.received(link, heartbeat);
-            case Message.ReportIds ids -> liveness.received(link, ids);
-            case Message.Reports reports -> liveness.received(link, reports);
+            case Message.Heartbeat heartbeat -> liveness.heartbeats().received(link, heartbeat);
+            case Message.ReportIds ids -> liveness.heartbeats().received(link, ids);
+            case Message.Reports reports -> liveness.heartbeats().received(link, reports);
             case Message.Entries message -> received(link, message);
             case Message.EntryIds ids -> entries.received(link, ids);
             case Message.Attach attach -> routes.attached(link, attach);
@@ -706,11 +701,11 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     /// Explains why this node considers a member present or absent.
     public Observations observations(Origin member) {
-        return liveness.observations(member);
+        return liveness.heartbeats().observations(member);
     }
 
     public Connectivity connectivity() {
-        return liveness.connectivity();
+        return liveness.heartbeats().connectivity();
     }
 
     private Status.Reachability reachability(Member member) {

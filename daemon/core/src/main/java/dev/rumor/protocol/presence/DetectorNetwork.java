@@ -40,8 +40,7 @@ record DetectorNetwork(Context context, Settings settings, Membership membership
 
     @Override
     public @Nullable Link peer(Origin origin) {
-        Link link = links.to(origin.name());
-        return link != null && link.isTo(origin) ? link : null;
+        return links.to(origin);
     }
 
     @Override

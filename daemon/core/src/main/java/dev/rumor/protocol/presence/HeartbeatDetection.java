@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs one [FailureDetector] for each origin of this node. Saves the absences, so that the next process begins with
 /// them.
 @NullMarked
-final class HeartbeatDetection implements AbsenceDetection {
+public final class HeartbeatDetection implements AbsenceDetection {
 
     private final Context context;
     private final Settings settings;
@@ -109,7 +109,7 @@ final class HeartbeatDetection implements AbsenceDetection {
     // --- events
 
     /// Call this before each event.
-    void checkClock(boolean isAlarm) {
+    public void checkClock(boolean isAlarm) {
         if (detector != null) {
             detector.checkClock(isAlarm);
         }
@@ -135,32 +135,32 @@ final class HeartbeatDetection implements AbsenceDetection {
         }
     }
 
-    void received(Link link, Message.Heartbeat heartbeat) {
+    public void received(Link link, Message.Heartbeat heartbeat) {
         if (detector != null) {
             detector.received(link, heartbeat);
         }
     }
 
-    void received(Link link, Message.Reports reports) {
+    public void received(Link link, Message.Reports reports) {
         if (detector != null) {
             detector.received(link, reports);
         }
     }
 
-    void received(Link link, Message.ReportIds ids) {
+    public void received(Link link, Message.ReportIds ids) {
         if (detector != null) {
             detector.received(link, ids);
         }
     }
 
-    void announce(HealthNotice notice) {
+    public void announce(HealthNotice notice) {
         health = notice;
         if (detector != null) {
             detector.announce(notice);
         }
     }
 
-    void stop(boolean isHostStopping) {
+    public void stop(boolean isHostStopping) {
         if (detector != null) {
             detector.stop(isHostStopping ? Report.Phase.ENDING : Report.Phase.RESTARTING);
         }
@@ -197,12 +197,12 @@ final class HeartbeatDetection implements AbsenceDetection {
         return detector != null && detector.carriesData(link);
     }
 
-    Observations observations(Origin member) {
+    public Observations observations(Origin member) {
         return new Observations(
                 detector == null ? List.of() : detector.evidence().observers(member), verdicts.describe(member));
     }
 
-    Connectivity connectivity() {
+    public Connectivity connectivity() {
         return new Connectivity(
                 detector == null ? List.of() : detector.evidence().brokenLinks(),
                 verdicts.missing().stream()

@@ -6,14 +6,10 @@ import dev.rumor.protocol.Timed;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.links.Links;
-import dev.rumor.protocol.liveness.Connectivity;
-import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
-import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.routing.Paths;
 import dev.rumor.protocol.routing.Routing;
 import java.util.List;
@@ -89,36 +85,14 @@ public final class Liveness implements Timed {
         detection.unlinked(link);
     }
 
-    // --- events for the failure detector, which need not run yet
-
-    /// Call this before each event.
-    public void checkClock(boolean isAlarm) {
-        heartbeats.checkClock(isAlarm);
+    /// Receives the events for the failure detector, which need not run yet, and has its evidence.
+    public HeartbeatDetection heartbeats() {
+        return heartbeats;
     }
 
     public void membersChanged() {
         membership.verdicts().forgetRemovedMembers();
         heartbeats.membersChanged();
-    }
-
-    public void received(Link link, Message.Heartbeat heartbeat) {
-        heartbeats.received(link, heartbeat);
-    }
-
-    public void received(Link link, Message.Reports reports) {
-        heartbeats.received(link, reports);
-    }
-
-    public void received(Link link, Message.ReportIds ids) {
-        heartbeats.received(link, ids);
-    }
-
-    public void announce(HealthNotice notice) {
-        heartbeats.announce(notice);
-    }
-
-    public void stop(boolean isHostStopping) {
-        heartbeats.stop(isHostStopping);
     }
 
     // --- queries
@@ -135,8 +109,7 @@ public final class Liveness implements Timed {
     /// Whether a client that waits for all members also waits for this one. A joining member that is connected
     /// counts, even while it remains absent because it flaps.
     public boolean isAwaited(Member member) {
-        Link link = links.to(member.name());
-        boolean isPresent = !membership.isAbsent(member) || link != null && link.isTo(member.origin());
+        boolean isPresent = !membership.isAbsent(member) || links.to(member.origin()) != null;
         return member.isActive() || isPresent && !member.details().has(Details.TOO_SMALL);
     }
 
@@ -157,15 +130,7 @@ public final class Liveness implements Timed {
     }
 
     private boolean hasLinkWithData(Member member) {
-        Link link = links.to(member.name());
-        return link != null && link.isTo(member.origin()) && heartbeats.carriesData(link);
-    }
-
-    public Observations observations(Origin member) {
-        return heartbeats.observations(member);
-    }
-
-    public Connectivity connectivity() {
-        return heartbeats.connectivity();
+        Link link = links.to(member.origin());
+        return link != null && heartbeats.carriesData(link);
     }
 }

@@ -19,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +59,7 @@ final class Checkpoints implements Timed {
     private final RandomGenerator random;
     private final Logs logs;
     private final Routing routes;
-    private final Supplier<ReceiptPolicy> policy;
+    private final ReceiptPolicy policy;
     private final Paths paths;
     private final CheckpointTable table;
 
@@ -86,7 +85,7 @@ final class Checkpoints implements Timed {
             RandomGenerator random,
             Logs logs,
             Routing routes,
-            Supplier<ReceiptPolicy> policy,
+            ReceiptPolicy policy,
             Paths paths,
             CheckpointTable table) {
         this.context = context;
@@ -111,7 +110,7 @@ final class Checkpoints implements Timed {
     }
 
     private void followTree() {
-        if (!policy.get().hasCheckpoints()) {
+        if (!policy.hasCheckpoints()) {
             become(Role.NONE);
             return;
         }

@@ -19,7 +19,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Announces which records all members have stored, and which a majority has stored.
@@ -33,7 +32,7 @@ final class CommitAnnouncer implements Timed {
     private final Directory directory;
     private final Logs logs;
     private final Routing routes;
-    private final Supplier<ReceiptPolicy> policy;
+    private final ReceiptPolicy policy;
     private final OriginLinks originLinks;
     private final Relay relay;
 
@@ -62,7 +61,7 @@ final class CommitAnnouncer implements Timed {
             Directory directory,
             Logs logs,
             Routing routes,
-            Supplier<ReceiptPolicy> policy,
+            ReceiptPolicy policy,
             OriginLinks originLinks,
             Relay relay) {
         this.relay = relay;
@@ -89,7 +88,7 @@ final class CommitAnnouncer implements Timed {
         }
         bytesAtCommit = unannounced.isEmpty() ? logs.writtenBytes() : bytesAtCommit;
         unannounced.add(log);
-        long delay = policy.get().commitDelayNanos(log);
+        long delay = policy.commitDelayNanos(log);
         boolean followsFlood = isForwarding && context.now() < floodUntil;
         announceAt = Math.min(announceAt, context.now() + (followsFlood ? Math.min(AFTER_FLOOD_NANOS, delay) : delay));
         Link link = log.demand().isUrgent() ? originLinks.towards(log) : null;

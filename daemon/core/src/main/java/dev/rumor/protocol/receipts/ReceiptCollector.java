@@ -43,7 +43,7 @@ final class ReceiptCollector implements Timed {
     private final boolean allowsGaps;
     private final Logs logs;
     private final Routing routes;
-    private final Supplier<ReceiptPolicy> policy;
+    private final ReceiptPolicy policy;
     private final OriginLinks originLinks;
     private final Membership membership;
     private final ReceiptTable table;
@@ -69,7 +69,7 @@ final class ReceiptCollector implements Timed {
             Settings settings,
             Logs logs,
             Routing routes,
-            Supplier<ReceiptPolicy> policy,
+            ReceiptPolicy policy,
             OriginLinks originLinks,
             Membership membership,
             ReceiptTable table,
@@ -99,7 +99,7 @@ final class ReceiptCollector implements Timed {
     void stored(OriginLog log) {
         log.demand().renewed(context.now());
         receivedCommits(log.commits().takeEarly());
-        if (policy.get().hasCheckpoints() && routes.collects(log.origin())) {
+        if (policy.hasCheckpoints() && routes.collects(log.origin())) {
             grown.add(log); // all other members may already have confirmed these records
             countSoon();
         }

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Asks for receipts and commits that have not arrived for a long time, because they can be lost. With [Checkpoints],
@@ -33,7 +32,7 @@ final class ReceiptQueries implements Timed {
     private final Context context;
     private final Logs logs;
     private final Routing routes;
-    private final Supplier<ReceiptPolicy> policy;
+    private final ReceiptPolicy policy;
     private final Membership membership;
     private final ReceiptTable table;
     private final Relay relay;
@@ -44,7 +43,7 @@ final class ReceiptQueries implements Timed {
             Context context,
             Logs logs,
             Routing routes,
-            Supplier<ReceiptPolicy> policy,
+            ReceiptPolicy policy,
             Membership membership,
             ReceiptTable table,
             Relay relay) {
@@ -58,9 +57,7 @@ final class ReceiptQueries implements Timed {
     }
 
     void schedule(OriginLog log) {
-        if (queryAt == Context.NEVER
-                && policy.get().asksForLostReceipts()
-                && log.needsReceipts(membership.activeHash())) {
+        if (queryAt == Context.NEVER && policy.asksForLostReceipts() && log.needsReceipts(membership.activeHash())) {
             queryAt = context.now() + QUERY_NANOS;
         }
     }
@@ -71,7 +68,7 @@ final class ReceiptQueries implements Timed {
             return;
         }
         queryAt = Context.NEVER;
-        if (!policy.get().asksForLostReceipts()) {
+        if (!policy.asksForLostReceipts()) {
             return;
         }
         List<OriginLog> overdue = logs.all().stream()

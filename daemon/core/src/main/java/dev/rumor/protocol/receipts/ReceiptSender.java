@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +53,7 @@ final class ReceiptSender implements Timed {
     private final Directory directory;
     private final Logs logs;
     private final Routing routes;
-    private final Supplier<ReceiptPolicy> policy;
+    private final ReceiptPolicy policy;
     private final Membership membership;
     private final ReceiptTable table;
     private final Relay relay;
@@ -78,7 +77,7 @@ final class ReceiptSender implements Timed {
             Directory directory,
             Logs logs,
             Routing routes,
-            Supplier<ReceiptPolicy> policy,
+            ReceiptPolicy policy,
             Membership membership,
             ReceiptTable table,
             Relay relay) {
@@ -97,7 +96,7 @@ final class ReceiptSender implements Timed {
         if (routes.receiptLink(log.origin()) == null) {
             return;
         }
-        if (policy.get().defersReceipt(log)) {
+        if (policy.defersReceipt(log)) {
             deferred.add(log);
         } else {
             unsent.add(log);

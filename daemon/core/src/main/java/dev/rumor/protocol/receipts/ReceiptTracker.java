@@ -32,8 +32,7 @@ public final class ReceiptTracker implements Timed {
 
     private final Logs logs;
     private final Routing routes;
-    private final ReceiptPolicy byLog = new ReceiptsByLog();
-    private final ReceiptPolicy byCheckpoint;
+    private final ReceiptPolicy policy;
     private final ReceiptSender sender;
     private final ReceiptCollector collector;
     private final ReceiptQueries queries;
@@ -61,9 +60,8 @@ public final class ReceiptTracker implements Timed {
             Supplier<List<Member>> cutOff) {
         this.logs = logs;
         this.routes = routes;
-        this.byCheckpoint = new ReceiptsByCheckpoint(context, routes);
+        this.policy = new ReceiptPolicy(context, routes);
         this.confirmations = new CheckpointTable(directory, membership);
-        Supplier<ReceiptPolicy> policy = this::policy;
         ReceiptTable table = new ReceiptTable(directory, membership, confirmations);
         this.sender = new ReceiptSender(context, directory, logs, routes, policy, membership, table, relay);
         this.queries = new ReceiptQueries(context, logs, routes, policy, membership, table, relay);
@@ -89,10 +87,6 @@ public final class ReceiptTracker implements Timed {
         this.polls = new WaitPolls(context, policy, membership, waits, statusQueries);
         this.timed = Timed.inOrder(
                 announcer, collector, queries, checkpointSender, statusQueries, checkpoints, polls, sender);
-    }
-
-    private ReceiptPolicy policy() {
-        return routes.isForwarding() ? byCheckpoint : byLog;
     }
 
     // --- clients
@@ -217,7 +211,7 @@ public final class ReceiptTracker implements Timed {
     /// The logs of the member end at the same positions as those of this node. That is no receipt: a digest does not
     /// show the gaps of a member that uses the tree, or the gaps that another collector has committed.
     public void receivedEqualDigest(Link link, Member member) {
-        if (policy().asksForLostReceipts() && member.isActive()) {
+        if (policy.asksForLostReceipts() && member.isActive()) {
             queries.askForOverdue(link, member);
         }
     }

@@ -6,7 +6,6 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Asks the root of the tree how many members have the records for which clients wait with a number.
@@ -25,7 +24,7 @@ final class WaitPolls implements Timed {
     private static final int MAX_QUESTIONS = 32;
 
     private final Context context;
-    private final Supplier<ReceiptPolicy> policy;
+    private final ReceiptPolicy policy;
     private final Membership membership;
     private final QuorumWaits waits;
     private final StatusQueries queries;
@@ -34,12 +33,7 @@ final class WaitPolls implements Timed {
     private long pollAt = Context.NEVER;
     private long changedAt;
 
-    WaitPolls(
-            Context context,
-            Supplier<ReceiptPolicy> policy,
-            Membership membership,
-            QuorumWaits waits,
-            StatusQueries queries) {
+    WaitPolls(Context context, ReceiptPolicy policy, Membership membership, QuorumWaits waits, StatusQueries queries) {
         this.context = context;
         this.policy = policy;
         this.membership = membership;
@@ -52,7 +46,7 @@ final class WaitPolls implements Timed {
         long current = waits.added() + membership.version();
         changedAt = version == current ? changedAt : context.now();
         version = current;
-        if (waits.size() == 0 || !policy.get().pollsCollector()) {
+        if (waits.size() == 0 || !policy.pollsCollector()) {
             pollAt = Context.NEVER;
             return;
         }

@@ -4,9 +4,7 @@
 /// | Class | Task |
 /// |---|---|
 /// | `ReceiptTracker` | creates the other classes; the only public one |
-/// | `ReceiptPolicy` | the decisions in which the next two differ |
-/// | `ReceiptsByLog` | a mesh |
-/// | `ReceiptsByCheckpoint` | a tree, in which a member confirms all logs at once |
+/// | `ReceiptPolicy` | the decisions in which a mesh and a tree differ |
 /// | `ReceiptSender` | sends the receipts of this node, and forwards those of others |
 /// | `ReceiptCollector`, `ReceiptTable`, `StoredCounts` | count the receipts, and determine the commits |
 /// | `ReceiptQueries` | asks for receipts and commits that were lost |

@@ -142,7 +142,7 @@ final class Mesh implements Routing {
 
     @Override
     public boolean receives(Origin origin) {
-        return settings.gossip().isPushEnabled() && (upstreams.receives(origin) || linkToOrigin(origin) != null);
+        return settings.gossip().isPushEnabled() && (upstreams.receives(origin) || links.to(origin) != null);
     }
 
     @Override
@@ -183,17 +183,11 @@ final class Mesh implements Routing {
         return memberLinks();
     }
 
-    /// The link to the member that writes this log, or null.
-    private Link linkToOrigin(Origin origin) {
-        Link link = links.to(origin.name());
-        return link != null && link.isTo(origin) ? link : null;
-    }
-
     @Override
     public boolean collects(Origin origin) {
         return hasReceipts()
                 && !indirectMembers().contains(origin)
-                && (directory.isOwn(origin) || linkToOrigin(origin) == null && collectsForAbsent());
+                && (directory.isOwn(origin) || links.to(origin) == null && collectsForAbsent());
     }
 
     /// A host without connections does not need receipts, because it keeps all records.
@@ -209,7 +203,7 @@ final class Mesh implements Routing {
         if (indirectMembers().contains(origin)) {
             return paths.nextHop(origin);
         }
-        Link link = linkToOrigin(origin);
+        Link link = links.to(origin);
         return link == null && trustsForwardedReceipts() ? lowestLink() : link;
     }
 

@@ -79,8 +79,8 @@ public final class Paths {
     /// The working link to this member, or null.
     @Nullable
     Link direct(Origin member) {
-        Link link = links.to(member.name());
-        return link != null && link.isTo(member) && works(link) ? link : null;
+        Link link = links.to(member);
+        return link != null && works(link) ? link : null;
     }
 
     /// False for an unknown member, and without connections, where records travel only on direct links.

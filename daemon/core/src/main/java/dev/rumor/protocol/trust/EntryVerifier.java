@@ -290,8 +290,7 @@ public final class EntryVerifier {
             return isMajority;
         }
         boolean isSeen = disputes.isSeenByTwo(link.name(), removal, member);
-        Link direct = links.to(origin.name());
-        boolean isConnected = direct != null && direct.isTo(origin);
+        boolean isConnected = links.to(origin) != null;
         return isMajority && (isSeen || presence.isAbsentForLong(member))
                 || !isConnected && presence.wouldRemoveSoon(member);
     }

@@ -10,22 +10,6 @@ import java.util.regex.Pattern;
 /// `0.8.0`, or `0.8.0 (held at 0.7)`.
 public record ClusterVersion(int major, int minor) implements Comparable<ClusterVersion> {
 
-    /// The oldest release that uses this protocol. It calls itself 0.1.0.
-    public static final ClusterVersion V0_2 = new ClusterVersion(0, 2);
-
-    /// Adds attributes of writes, system keys, and changes of keys with more than 8 MiB.
-    public static final ClusterVersion V0_3 = new ClusterVersion(0, 3);
-
-    /// Adds the messages of the failure detector.
-    public static final ClusterVersion V0_4 = new ClusterVersion(0, 4);
-
-    /// Members keep deletions on their disks, and compare them. With security, they seal the ends of their runs.
-    public static final ClusterVersion V0_5 = new ClusterVersion(0, 5);
-
-    /// Rollouts take their evidence from the results of jobs, and a stage can begin in waves. Members offer their
-    /// entries before they send them.
-    public static final ClusterVersion V0_6 = new ClusterVersion(0, 6);
-
     /// Adds temporary consumers and jobs, and entries of consumers and jobs that outlast their member. Has the
     /// directory format 7.
     public static final ClusterVersion V0_7 = new ClusterVersion(0, 7);

@@ -77,12 +77,7 @@ final class DiskLog {
     boolean contains(Position runEnd) {
         return runEnd.number() <= begin.number()
                 || indexOf(runEnd) >= 0
-                || skipped().stream().anyMatch(gap -> isInside(runEnd, gap));
-    }
-
-    private static boolean isInside(Position position, Gap gap) {
-        return position.number() > gap.after().number()
-                && position.number() <= gap.upTo().number();
+                || skipped().stream().anyMatch(gap -> gap.contains(runEnd.number()));
     }
 
     /// Returns the index of the run with this end, or -1.
@@ -107,8 +102,14 @@ final class DiskLog {
 
     /// Returns the run that follows this position, or null.
     Run runAfter(Position after) {
-        int index = firstEndingAfter(after.number());
-        return index < runs.size() && runs.get(index).previous().equals(after) ? runs.get(index) : null;
+        Run run = runAfter(after.number());
+        return run != null && run.previous().equals(after) ? run : null;
+    }
+
+    /// Returns the first run with a record after this number, or null.
+    Run runAfter(long number) {
+        int index = firstEndingAfter(number);
+        return index < runs.size() ? runs.get(index) : null;
     }
 
     // --- changes
@@ -160,7 +161,7 @@ final class DiskLog {
         if (skipped == null) {
             skipped = new ArrayList<>(1);
         }
-        skipped.removeIf(each -> isInside(each.upTo(), gap));
+        skipped.removeIf(each -> gap.contains(each.upTo().number()));
         int index = 0;
         while (index < skipped.size()
                 && skipped.get(index).upTo().number() < gap.upTo().number()) {

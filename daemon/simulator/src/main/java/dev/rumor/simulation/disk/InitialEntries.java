@@ -42,10 +42,4 @@ public final class InitialEntries {
     int indexOf(Entry entry) {
         return entry instanceof Member member ? indexByMember.getOrDefault(member.origin(), -1) : indexOf(entry.key());
     }
-
-    /// Returns null if there is no entry with this key.
-    Entry get(String key) {
-        int index = indexOf(key);
-        return index < 0 ? null : list.get(index);
-    }
 }

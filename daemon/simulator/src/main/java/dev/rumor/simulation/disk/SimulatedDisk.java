@@ -269,18 +269,8 @@ public final class SimulatedDisk {
 
     /// Returns the first durable run with a record after this number, even if it is damaged; otherwise null.
     public Run runAfter(Origin of, long number) {
-        List<Run> runs = runs(of);
-        int low = 0;
-        int high = runs.size();
-        while (low < high) {
-            int middle = low + high >>> 1;
-            if (runs.get(middle).end().number() <= number) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low == runs.size() ? null : runs.get(low);
+        DiskLog log = logs.get(of);
+        return log == null ? null : log.runAfter(number);
     }
 
     /// Returns the end of the trimmed or skipped records that follow this number, or the number itself.
@@ -291,18 +281,6 @@ public final class SimulatedDisk {
             }
         }
         return Math.max(begin(of).number(), number);
-    }
-
-    /// Whether the log contains all records that follow `after`, up to and including `upTo`.
-    public boolean contains(Origin of, long after, long upTo) {
-        DiskLog log = logs.get(of);
-        return upTo <= after
-                || log != null
-                        && log.begin().number() <= after
-                        && log.end().number() >= upTo
-                        && log.skipped().stream()
-                                .noneMatch(gap -> gap.upTo().number() > after
-                                        && gap.after().number() < upTo);
     }
 
     /// Returns the damaged run that follows this position if no read has found the damage before; otherwise

@@ -137,12 +137,7 @@ public final class Experiment {
     /// @return the number of nodes that will crash
     private int scheduleCrashes() {
         int count = (int) Math.round(plan.crashShare() * plan.nodes());
-        int[] shuffled = new int[plan.nodes()];
-        for (int k = 0; k < shuffled.length; k++) {
-            int other = random.nextInt(k + 1);
-            shuffled[k] = shuffled[other];
-            shuffled[other] = k;
-        }
+        int[] shuffled = Partition.Shape.shuffledPlaces(plan.nodes(), random);
         long duration = plan.duration().toNanos();
         for (int k = 0; k < count; k++) {
             SimulatedHost host = simulation.host(shuffled[k]);

@@ -5,7 +5,6 @@ import dev.rumor.simulation.invariant.ReferenceModel.BroadcastRun;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,15 +12,10 @@ import java.util.Set;
 /// report that another member has stored a run even if that member has lost its disk since.
 final class DirectoryHistory {
 
-    private final ReferenceModel model;
     private final Map<Origin, BitSet> directories = new HashMap<>();
 
     /// The directories that any process has removed from the cluster. Some processes may not know that yet.
     private final Set<Origin> removed = new HashSet<>();
-
-    DirectoryHistory(ReferenceModel model) {
-        this.model = model;
-    }
 
     void add(Origin directory, BroadcastRun run) {
         directories.computeIfAbsent(directory, any -> new BitSet()).set(run.index());
@@ -51,11 +45,5 @@ final class DirectoryHistory {
             count += stored.get(run.index()) ? 1 : 0;
         }
         return count;
-    }
-
-    /// Whether the directory has stored the last run of the origin that ends at or before this number.
-    boolean hasStored(Origin directory, Origin origin, long number) {
-        List<BroadcastRun> candidates = model.runsBefore(origin, number);
-        return number == 0 || !candidates.isEmpty() && candidates.stream().anyMatch(run -> hasStored(directory, run));
     }
 }

@@ -38,7 +38,7 @@ public final class InvariantChecker implements SimulationObserver {
 
     private final Simulation simulation;
     private final ReferenceModel model = new ReferenceModel();
-    private final DirectoryHistory directories = new DirectoryHistory(model);
+    private final DirectoryHistory directories = new DirectoryHistory();
     private final CommitChecker committedRecords;
     private final Map<SimulatedHost, ProcessHistory> processes = new HashMap<>();
 

@@ -23,10 +23,6 @@ final class ProcessLog {
         this.delivered = end.number();
     }
 
-    Position begin() {
-        return begin;
-    }
-
     Position end() {
         return end;
     }

@@ -85,39 +85,22 @@ public final class MessageSize {
                     Message.Checkpoint _,
                     Message.CheckpointReceipts _,
                     Message.Summary _ -> routes(message);
-            case Message.Entries it -> BOOL + entries(it.entries());
+            case Message.Entries it -> BOOL + sum(it.entries(), MessageSize::entry);
             case Message.EntryIds it -> BOOL + sum(it.ids(), each -> NESTED + origin(each.origin()) + NUMBER + FIXED32);
             case Message.Heartbeat _ -> 3 * FIXED32 + 2 * BOOL + 3 + FIXED64;
             case Message.Reports it -> reports(it);
             case Message.ReportIds it -> BOOL + NESTED + Long.BYTES * it.ids().size();
             case Message.Runs it -> runs(it);
-            case Message.Fetch it -> {
-                int sum = 0;
-                for (Message.Missing each : it.missing()) {
-                    sum += NESTED + origin(each.origin()) + POSITION + NUMBER;
-                }
-                yield sum;
-            }
+            case Message.Fetch it -> sum(it.missing(), each -> NESTED + origin(each.origin()) + POSITION + NUMBER);
             case Message.Unavailable it -> origin(it.origin()) + 2 * POSITION + BOOL;
             case Message.Digest _ -> 3 * FIXED64 + BOOL;
-            case Message.Vector it -> {
-                int sum = BOOL;
-                for (Message.Stored each : it.stored()) {
-                    sum += NESTED + origin(each.origin()) + POSITION + NUMBER + FIXED32;
-                }
-                yield sum;
-            }
+            case Message.Vector it ->
+                BOOL + sum(it.stored(), each -> NESTED + origin(each.origin()) + POSITION + NUMBER + FIXED32);
             case Message.History it -> origin(it.origin()) + it.positions().size() * POSITION;
             case Message.Receipts it -> receipts(it.receipts());
-            case Message.Commits it -> commits(it.commits());
+            case Message.Commits it -> sum(it.commits(), each -> NESTED + origin(each.origin()) + 2 * NUMBER + FIXED32);
             case Message.StatusQuery it -> NUMBER + origin(it.origin()) + NUMBER;
-            case Message.StatusAnswer it -> {
-                int sum = NUMBER + BOOL + 3;
-                for (String each : it.missing()) {
-                    sum += NESTED + each.length();
-                }
-                yield sum;
-            }
+            case Message.StatusAnswer it -> NUMBER + BOOL + 3 + texts(it.missing());
             case Message.Query it -> FIXED64 + 2 * BOOL + NESTED + it.content().bytes().length;
             case Message.AccessSync it -> it.content().bytes().length;
             case Message.QueryAnswer it ->
@@ -159,32 +142,30 @@ public final class MessageSize {
     }
 
     private static <T> int sum(List<T> items, ToIntFunction<T> size) {
-        return items.stream().mapToInt(size).sum();
-    }
-
-    private static int entries(List<Entry> entries) {
         int sum = 0;
-        for (Entry entry : entries) {
-            sum += NESTED
-                    + origin(entry.origin())
-                    + switch (entry) {
-                        case Member it -> {
-                            int addresses = 0;
-                            for (String each : it.addresses()) {
-                                addresses += NESTED + each.length();
-                            }
-                            yield 2 * NUMBER
-                                    + 2 * BOOL
-                                    + addresses
-                                    + NESTED
-                                    + it.software().length();
-                        }
-                        case Absence _ -> NUMBER;
-                        case Removal _ -> 2 + 2 * NUMBER + FIXED32;
-                        case Branch _ -> 2 * POSITION;
-                    };
+        for (T each : items) {
+            sum += size.applyAsInt(each);
         }
         return sum;
+    }
+
+    private static int texts(List<String> texts) {
+        return sum(texts, each -> NESTED + each.length());
+    }
+
+    private static int entry(Entry entry) {
+        int content = switch (entry) {
+            case Member it ->
+                2 * NUMBER
+                        + 2 * BOOL
+                        + texts(it.addresses())
+                        + NESTED
+                        + it.software().length();
+            case Absence _ -> NUMBER;
+            case Removal _ -> 2 + 2 * NUMBER + FIXED32;
+            case Branch _ -> 2 * POSITION;
+        };
+        return NESTED + origin(entry.origin()) + content;
     }
 
     private static int reports(Message.Reports message) {
@@ -199,13 +180,8 @@ public final class MessageSize {
                 sum += NESTED + origin(each.member()) + 3 + (each.state() == Report.State.HEARD ? 0 : 2 * NUMBER);
             }
         }
-        for (Message.Countdown each : message.countdowns()) {
-            sum += NESTED + origin(each.member()) + 3;
-        }
-        for (Origin each : message.suspects()) {
-            sum += origin(each);
-        }
-        return sum;
+        sum += sum(message.countdowns(), each -> NESTED + origin(each.member()) + 3);
+        return sum + sum(message.suspects(), MessageSize::origin);
     }
 
     private static int runs(Message.Runs message) {
@@ -236,14 +212,6 @@ public final class MessageSize {
                 sum += POSITION + (known.add(each.origin()) ? origin(each.origin()) : ORIGIN_REFERENCE);
                 last = each.upTo();
             }
-        }
-        return sum;
-    }
-
-    private static int commits(List<Message.Commit> commits) {
-        int sum = 0;
-        for (Message.Commit each : commits) {
-            sum += NESTED + origin(each.origin()) + 2 * NUMBER + FIXED32;
         }
         return sum;
     }

@@ -94,7 +94,7 @@ public final class SickHostRun {
             }
             case HANGING_DISK -> {
                 host.setSyncDelay(Delay.constant(Duration.ofHours(1)));
-                yield () -> host.setSyncDelay(simulation.options().syncDelay());
+                yield () -> host.setSyncDelay(simulation.options().disks().syncDelay());
             }
             case SMALL_HEAP -> {
                 Limits usual = simulation.keyLimits();

@@ -5,6 +5,7 @@ import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.network.DelayModel;
 import dev.rumor.simulation.network.NetworkConditions;
+import dev.rumor.simulation.network.Zones;
 import dev.rumor.simulation.script.Action;
 import dev.rumor.simulation.script.Script;
 import dev.rumor.simulation.script.Section;
@@ -29,10 +30,12 @@ record Setup(Script script) {
                 !script.has(Verb.JOINING),
                 !script.has(Verb.DATAGRAMS),
                 network(),
-                disks.option("sync").map(Values::delay).orElse(SHORT),
-                disks.option("read").map(Values::delay).orElse(Delay.NONE),
-                true,
-                this::configure));
+                new SimulationOptions.Disks(
+                        disks.option("sync").map(Values::delay).orElse(SHORT),
+                        disks.option("read").map(Values::delay).orElse(Delay.NONE),
+                        true),
+                this::configure,
+                Zones.NONE));
         script.all(Verb.TRANSIENT).forEach(each -> simulation.host(each.host(0)).makeTransient());
         return simulation;
     }

@@ -41,7 +41,7 @@ final class StagingCrashes implements SimulationObserver {
         if (hasLeftAfterHealthyReport(host)) {
             simulation.scheduleAfter(Duration.ZERO, () -> restart(host, host::powerOff));
         } else if (random.nextInt(CHANGES_PER_CRASH) == 0) {
-            long delay = simulation.options().syncDelay().sample(random) * random.nextInt(4) / 2;
+            long delay = simulation.options().disks().syncDelay().sample(random) * random.nextInt(4) / 2;
             simulation.scheduleAfter(Duration.ofNanos(delay), () -> restart(host, host::kill));
         }
     }
