@@ -26,16 +26,6 @@ public record Status(
         ClusterVersion clusterVersion,
         List<String> heldBackBy) {
 
-    public Status(
-            Origin origin,
-            boolean isCaughtUp,
-            List<MemberStatus> members,
-            List<LogStatus> logs,
-            long bytes,
-            int waiting) {
-        this(origin, isCaughtUp, members, logs, bytes, waiting, ClusterVersion.LOWEST, List.of());
-    }
-
     public enum Reachability {
         SELF,
         CONNECTED,

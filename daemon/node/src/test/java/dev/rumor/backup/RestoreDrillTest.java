@@ -13,6 +13,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.RestoreMark;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.peers.PeerCodec;
@@ -161,8 +162,17 @@ class RestoreDrillTest extends BackupNodes {
                 input.skipNBytes(Framing.PREFACE_BYTES);
                 input.skipNBytes(input.readInt());
 
-                Message hello =
-                        new Message.Hello("default", Message.PROTOCOL, new Origin("old", 1), 1, 1, true, 1, "0.7.0");
+                Message hello = new Message.Hello(
+                        "default",
+                        Message.PROTOCOL,
+                        new Origin("old", 1),
+                        1,
+                        1,
+                        true,
+                        1,
+                        "0.7.0",
+                        ClusterVersion.LOWEST,
+                        null);
                 socket.getOutputStream().write(PeerCodec.encode(hello));
 
                 assertThat(input.readAllBytes()).asString().contains("'old' does not belong to it");

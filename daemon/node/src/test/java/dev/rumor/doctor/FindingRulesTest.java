@@ -17,6 +17,7 @@ import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.Connectivity.BrokenLink;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.questions.DoctorCodec.Overdue;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +167,7 @@ class FindingRulesTest {
     static NodeState state(List<MemberStatus> members, List<LogStatus> logs) {
         return new NodeState(
                 SETTINGS,
-                new Status(origin("a"), true, members, logs, 0, 0),
+                new Status(origin("a"), true, members, logs, 0, 0, ClusterVersion.LOWEST, List.of()),
                 0,
                 List.of(),
                 Optional.empty(),

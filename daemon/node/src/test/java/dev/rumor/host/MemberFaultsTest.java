@@ -8,6 +8,7 @@ import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -33,7 +34,8 @@ class MemberFaultsTest {
                 member("recovered", Reachability.CONNECTED, "behind=0"),
                 member("recovering", Reachability.CONNECTED, "behind=8000"),
                 member("self", Reachability.SELF));
-        Status status = new Status(new Origin("self", 1), true, members, List.of(), 0, 0);
+        Status status =
+                new Status(new Origin("self", 1), true, members, List.of(), 0, 0, ClusterVersion.LOWEST, List.of());
         Details own = new Details(List.of("behind=0", "disk=full"));
         assertThat(MemberFaults.of(status, own, Map.of("ahead", 60_000L), 50_000))
                 .map(each -> each.member() + ": " + each.description())

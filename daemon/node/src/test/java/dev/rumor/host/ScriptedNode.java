@@ -7,6 +7,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,7 @@ public class ScriptedNode extends ProtocolNode {
     /// The status of a node without records and other members.
     @Override
     public Status status() {
-        return new Status(new Origin("n1", 1), true, List.of(), List.of(), 0, 0);
+        return new Status(new Origin("n1", 1), true, List.of(), List.of(), 0, 0, ClusterVersion.LOWEST, List.of());
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,7 @@ class HealthLogTest {
                 .toList();
         return new NodeState(
                 Settings.of("n0", "default", List.of(), false, "test"),
-                new Status(new Origin("n0", 1), true, members, List.of(), 0, 0),
+                new Status(new Origin("n0", 1), true, members, List.of(), 0, 0, ClusterVersion.LOWEST, List.of()),
                 0,
                 List.of(),
                 Optional.empty(),

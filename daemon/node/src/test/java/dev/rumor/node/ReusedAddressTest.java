@@ -8,6 +8,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.peers.HandshakeFields;
@@ -102,7 +103,8 @@ class ReusedAddressTest {
     @Test
     void aStrangerThatIgnoresTheExpectedMemberGetsNoDataAndCannotStopTheNode() throws IOException, MalformedException {
         Message nameInUse = new Message.Refusal(Message.Refusal.Reason.NAME_IN_USE, "the name is in use", "b1");
-        Message hello = new Message.Hello("default", Message.PROTOCOL, new Origin("b1", 1), 1, 1, true, 1, "0.7.0");
+        Message hello = new Message.Hello(
+                "default", Message.PROTOCOL, new Origin("b1", 1), 1, 1, true, 1, "0.7.0", ClusterVersion.LOWEST, null);
         try (ServerSocket server = new ServerSocket(stopped.address().port(), 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout((int) TestTimeout.LIMIT.toMillis());
             for (Message answer : List.of(nameInUse, hello)) {

@@ -18,6 +18,7 @@ import dev.rumor.node.Rumor;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.query.Question;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.peers.PeerCodec;
 import dev.rumor.wire.questions.AccessCodec;
@@ -132,7 +133,8 @@ class ForgedStatementsTest extends GrantingNodes {
     private void connectMember(Rumor node) throws Exception {
         NodeSecurity member = credentials("member", new NodeSecurity.Secret(file("secret")));
         link = authenticate(openTls(node, member.tcpContext(false)), member);
-        Message hello = new Message.Hello("default", 2, new Origin("member", 9), 7, 5, true, 3, "0.7.0");
+        Message hello = new Message.Hello(
+                "default", 2, new Origin("member", 9), 7, 5, true, 3, "0.7.0", ClusterVersion.LOWEST, null);
         send(link, Framing.PEER_PREFACE.getBytes(US_ASCII), PeerCodec.encode(hello));
         receive(Announcement.class);
     }

@@ -11,6 +11,7 @@ import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Proof;
@@ -131,7 +132,7 @@ class OriginTrustTest extends SecuredNodes {
     }
 
     private static Member member(Origin origin, Proof proof) {
-        return new Member(origin, 1, true, 1, false, List.of(), "0.7.0", proof);
+        return new Member(origin, 1, true, 1, false, List.of(), "0.7.0", proof, Details.NONE);
     }
 
     private static Removal removal(Origin origin, Proof proof) {

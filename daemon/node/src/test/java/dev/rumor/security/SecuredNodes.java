@@ -17,6 +17,7 @@ import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.peers.PeerCodec;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -234,6 +235,7 @@ abstract class SecuredNodes {
     }
 
     static byte[] hello(String cluster, String name) {
-        return PeerCodec.encode(new Message.Hello(cluster, 2, new Origin(name, 9), 7, 5, true, 3, "0.7.0"));
+        return PeerCodec.encode(new Message.Hello(
+                cluster, 2, new Origin(name, 9), 7, 5, true, 3, "0.7.0", ClusterVersion.LOWEST, null));
     }
 }

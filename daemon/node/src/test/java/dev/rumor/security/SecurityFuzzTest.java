@@ -20,6 +20,7 @@ import dev.rumor.proto.entries.v1.StatementBody;
 import dev.rumor.proto.peer.v2.PeerFrame;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.peers.HandshakeFields;
@@ -58,7 +59,8 @@ public class SecurityFuzzTest {
     private static final List<byte[]> ADMISSION = readAdmission();
 
     private static final Origin ORIGIN = new Origin("n1", 7);
-    private static final Message HELLO = new Message.Hello("default", 2, ORIGIN, 7, 5, true, 3, "0.7.0");
+    private static final Message HELLO =
+            new Message.Hello("default", 2, ORIGIN, 7, 5, true, 3, "0.7.0", ClusterVersion.LOWEST, null);
 
     private static final FuzzTarget HANDSHAKES = new FuzzTarget(40)
             .binary("greeting", mask -> shakeHands(0, mask), new byte[1 + Encoding.KEY_BYTES])

@@ -19,6 +19,7 @@ import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Hello;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.tcp.channel.ConnectionLimits;
 import dev.rumor.tcp.channel.PendingConnections;
 import dev.rumor.wire.frame.MalformedException;
@@ -357,11 +358,13 @@ class HostileInputIT {
 
     /// All connections of a test belong to the same process.
     private Hello hello(String name, String cluster, int protocol) {
-        return new Hello(cluster, protocol, new Origin(name, 1), process, 1, false, 0, "0.7.0");
+        return new Hello(
+                cluster, protocol, new Origin(name, 1), process, 1, false, 0, "0.7.0", ClusterVersion.LOWEST, null);
     }
 
     private static Hello helloWithVersion(String software) {
-        return new Hello("default", Message.PROTOCOL, new Origin("x", 1), 1, 1, false, 0, software);
+        return new Hello(
+                "default", Message.PROTOCOL, new Origin("x", 1), 1, 1, false, 0, software, ClusterVersion.LOWEST, null);
     }
 
     private static void send(Socket socket, Message message) throws IOException {

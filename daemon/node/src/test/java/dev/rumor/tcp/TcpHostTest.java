@@ -17,6 +17,7 @@ import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.tcp.peers.SeedVisitors;
 import dev.rumor.wire.peers.HandshakeFields;
@@ -43,8 +44,8 @@ class TcpHostTest extends LinkedHostContract {
 
     private static final byte[] PEER = "RUMP".getBytes(StandardCharsets.US_ASCII);
 
-    private static final Message HELLO =
-            new Message.Hello("default", Message.PROTOCOL, new Origin("peer", 1), 1, 1, true, 0, "0.7.0");
+    private static final Message HELLO = new Message.Hello(
+            "default", Message.PROTOCOL, new Origin("peer", 1), 1, 1, true, 0, "0.7.0", ClusterVersion.LOWEST, null);
 
     /// Exceeds the limit for the frames of a handshake, as the member list of a few dozen members does.
     private static final Message LARGE = new Message.Entries(

@@ -11,6 +11,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.node.Node;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.records.RunCodec;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -147,7 +148,18 @@ public final class FuzzedNode {
         if (peerLink == NONE) {
             peerLink = connect();
             handle(new Event.Received(
-                    peerLink, new Message.Hello("rumor", 2, SampleMessages.ORIGIN, peerLink, 1, true, 0, "0.7.0")));
+                    peerLink,
+                    new Message.Hello(
+                            "rumor",
+                            2,
+                            SampleMessages.ORIGIN,
+                            peerLink,
+                            1,
+                            true,
+                            0,
+                            "0.7.0",
+                            ClusterVersion.LOWEST,
+                            null)));
         }
     }
 

@@ -37,7 +37,7 @@ public final class SampleMessages {
     public static final List<Message> ALL = List.of(
             new Message.DirectoryQuery("rumor", 2, ORIGIN),
             new Message.DirectoryStatus(LATE, true),
-            new Message.Hello("rumor", 2, ORIGIN, -3, MILLIS, true, 77, "0.1.0").with(ClusterVersion.FIRST),
+            new Message.Hello("rumor", 2, ORIGIN, -3, MILLIS, true, 77, "0.1.0", ClusterVersion.FIRST, null),
             new Message.Refusal(Message.Refusal.Reason.NAME_IN_USE, "web-1 is in use, déjà", "db"),
             new Message.Ping(7),
             new Message.Pong(8),

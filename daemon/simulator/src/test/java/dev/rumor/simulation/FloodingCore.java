@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +83,8 @@ final class FloodingCore implements Core {
     }
 
     private Message hello() {
-        return new Message.Hello("cluster", Message.PROTOCOL, origin, 1, 1, false, 0, "test");
+        return new Message.Hello(
+                "cluster", Message.PROTOCOL, origin, 1, 1, false, 0, "test", ClusterVersion.LOWEST, null);
     }
 
     private List<Effect> identify(long link, Message.Hello hello) {

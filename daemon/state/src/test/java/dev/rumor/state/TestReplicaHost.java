@@ -5,6 +5,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.ReplicaEffect;
 import dev.rumor.state.apply.ReplicaInputs;
@@ -177,7 +178,7 @@ public class TestReplicaHost implements ReplicaInputs, RolloutHost {
 
     @Override
     public Status status() {
-        return new Status(SELF, true, List.of(), List.of(), 0, 0);
+        return new Status(SELF, true, List.of(), List.of(), 0, 0, ClusterVersion.LOWEST, List.of());
     }
 
     @Override

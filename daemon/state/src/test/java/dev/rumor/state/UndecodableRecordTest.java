@@ -8,6 +8,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
@@ -74,7 +75,7 @@ class UndecodableRecordTest {
                     .map(origin -> new Member(origin, 1, true, 0, false, List.of(), "1"))
                     .map(member -> new Status.MemberStatus(member, Status.Reachability.CONNECTED))
                     .toList();
-            return new Status(OWN, true, members, List.of(), 0, 0);
+            return new Status(OWN, true, members, List.of(), 0, 0, ClusterVersion.LOWEST, List.of());
         }
 
         @Override

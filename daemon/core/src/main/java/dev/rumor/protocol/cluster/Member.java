@@ -38,18 +38,6 @@ public record Member(
         addresses = List.copyOf(addresses);
     }
 
-    public Member(
-            Origin origin,
-            long version,
-            boolean isActive,
-            long joinedMillis,
-            boolean isEphemeral,
-            List<String> addresses,
-            String software,
-            Proof proof) {
-        this(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, proof, Details.NONE);
-    }
-
     /// An entry without security.
     public Member(
             Origin origin,
@@ -59,7 +47,7 @@ public record Member(
             boolean isEphemeral,
             List<String> addresses,
             String software) {
-        this(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, Proof.NONE);
+        this(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, Proof.NONE, Details.NONE);
     }
 
     public Member withProof(Proof newProof) {

@@ -53,28 +53,6 @@ public sealed interface Message {
             Claim claim)
             implements Message {
 
-        public Hello(
-                String cluster,
-                int protocol,
-                Origin origin,
-                long process,
-                long version,
-                boolean wasAccepted,
-                long entries,
-                String software) {
-            this(
-                    cluster,
-                    protocol,
-                    origin,
-                    process,
-                    version,
-                    wasAccepted,
-                    entries,
-                    software,
-                    ClusterVersion.LOWEST,
-                    null);
-        }
-
         public Hello with(ClusterVersion newVersion) {
             return new Hello(
                     cluster, protocol, origin, process, version, wasAccepted, entries, software, newVersion, claim);

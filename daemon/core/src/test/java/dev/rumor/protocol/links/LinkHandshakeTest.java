@@ -15,7 +15,18 @@ class LinkHandshakeTest {
 
     private static Link identified(long id, String name) {
         Link link = new Link(id, false, 0);
-        link.handshake().identified(new Hello("test", Message.PROTOCOL, new Origin(name, 1), id, 1, false, 0, ""));
+        link.handshake()
+                .identified(new Hello(
+                        "test",
+                        Message.PROTOCOL,
+                        new Origin(name, 1),
+                        id,
+                        1,
+                        false,
+                        0,
+                        "",
+                        ClusterVersion.LOWEST,
+                        null));
         return link;
     }
 

@@ -28,7 +28,8 @@ class ClusterVersionTest {
     private TestHost host = TestHost.startedAtOldestVersion(TestHost.settings("node"));
 
     private void connect(long link, Origin peer, String software, String version) {
-        Message.Hello hello = new Message.Hello("test", Message.PROTOCOL, peer, link, link, false, 0, software);
+        Message.Hello hello = new Message.Hello(
+                "test", Message.PROTOCOL, peer, link, link, false, 0, software, ClusterVersion.LOWEST, null);
         host.handle(new Event.Connected(link, false));
         host.handle(new Event.Received(link, hello.with(ClusterVersion.parse(version))));
     }

@@ -332,7 +332,18 @@ class CompromisedMemberTest extends BothVersions {
         joined.handle(new Event.Connected(9, true));
         joined.handle(new Event.Authenticated(9, "attacker"));
         joined.handle(new Event.Received(
-                9, new Message.Hello("test", Message.PROTOCOL, seed.origin(), 7, 5, true, 3, TestHost.SOFTWARE)));
+                9,
+                new Message.Hello(
+                        "test",
+                        Message.PROTOCOL,
+                        seed.origin(),
+                        7,
+                        5,
+                        true,
+                        3,
+                        TestHost.SOFTWARE,
+                        ClusterVersion.LOWEST,
+                        null)));
         joined.handle(new Event.Received(
                 9,
                 new Message.Entries(

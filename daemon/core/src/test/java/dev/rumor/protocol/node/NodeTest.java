@@ -573,8 +573,10 @@ class NodeTest extends BothVersions {
         TestHost host = started("a");
         host.handle(new Event.Connected(1, false));
         Origin peer = new Origin("b", 1);
-        host.handle(
-                new Event.Received(1, new Message.Hello("test", Message.PROTOCOL + 1, peer, 1, 1, false, 0, "9.0")));
+        host.handle(new Event.Received(
+                1,
+                new Message.Hello(
+                        "test", Message.PROTOCOL + 1, peer, 1, 1, false, 0, "9.0", ClusterVersion.LOWEST, null)));
         assertThat(host.sent(Refusal.class)).extracting(Refusal::reason).containsExactly(Refusal.Reason.WRONG_PROTOCOL);
         assertThat(host.effects(Effect.Close.class)).hasSize(1);
         assertThat(host.effects(Effect.Accept.class)).isEmpty();

@@ -558,7 +558,7 @@ class RegressionTest extends BothVersions {
         send(new Message.Entries(List.of(new Removal(former, Removal.Reason.REPLACED, 1, 0)), false));
         host.handle(new Event.Connected(2, false));
         Message hello =
-                new Message.Hello("test", Message.PROTOCOL, former, 2, 5, true, 0, TestHost.SOFTWARE).with(version);
+                new Message.Hello("test", Message.PROTOCOL, former, 2, 5, true, 0, TestHost.SOFTWARE, version, null);
         host.handle(new Event.Received(2, hello));
         send(new Message.Pong(2));
         assertThat(host.effects(Effect.Close.class))

@@ -238,8 +238,8 @@ public final class TestHost {
         handle(new Event.Connected(link, false));
         handle(new Event.Received(
                 link,
-                new Message.Hello("test", Message.PROTOCOL, peer, link, 1, false, 0, version() + ".0")
-                        .with(version())));
+                new Message.Hello(
+                        "test", Message.PROTOCOL, peer, link, 1, false, 0, version() + ".0", version(), null)));
     }
 
     private void answer(long link, Message.Heartbeat beat) {

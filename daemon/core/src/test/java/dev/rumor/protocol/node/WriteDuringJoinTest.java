@@ -26,7 +26,10 @@ class WriteDuringJoinTest {
     @BeforeEach
     void writeAfterTheHello() {
         host.handle(new Event.Connected(A.tag(), false));
-        peers.send(A, new Message.Hello("test", Message.PROTOCOL, A, 1, 1, false, 0, TestHost.SOFTWARE));
+        peers.send(
+                A,
+                new Message.Hello(
+                        "test", Message.PROTOCOL, A, 1, 1, false, 0, TestHost.SOFTWARE, ClusterVersion.LOWEST, null));
         write(1, ClusterVersion.V0_8);
         write(2, ClusterVersion.V0_7);
     }

@@ -23,6 +23,7 @@ import dev.rumor.protocol.message.Message.Claim;
 import dev.rumor.protocol.node.TestHost;
 import dev.rumor.protocol.origins.Directory;
 import dev.rumor.protocol.origins.Logs;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +126,18 @@ class UplinksTest {
         long id = links.all().size() + 1;
         links.connected(id, true);
         links.received(
-                id, new Message.Hello(settings.cluster(), Message.PROTOCOL, peer, id, 1, true, 0, settings.software()));
+                id,
+                new Message.Hello(
+                        settings.cluster(),
+                        Message.PROTOCOL,
+                        peer,
+                        id,
+                        1,
+                        true,
+                        0,
+                        settings.software(),
+                        ClusterVersion.LOWEST,
+                        null));
         assertThat(links.to(peer.name())).isNotNull();
         return links.to(peer.name());
     }

@@ -12,6 +12,7 @@ import dev.rumor.host.DropCounter;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.tcp.TestDetector;
 import dev.rumor.tcp.channel.ConnectionLimits;
 import dev.rumor.wire.FuzzedNode;
@@ -43,8 +44,8 @@ class ConnectionFuzzTest implements PeerHandler.Events {
     private static final int CONNECTIONS = 8_000;
     private static final int MAX_FRAMES = 12;
     private static final int[] LENGTHS = {0, 1, 4096, 4097, Framing.MAX_FRAME_BYTES, Integer.MAX_VALUE, -1};
-    private static final byte[] HELLO =
-            PeerCodec.encode(new Message.Hello("rumor", 2, new Origin("web-1", 9), 7, 5, true, 3, "0.7.0"));
+    private static final byte[] HELLO = PeerCodec.encode(
+            new Message.Hello("rumor", 2, new Origin("web-1", 9), 7, 5, true, 3, "0.7.0", ClusterVersion.LOWEST, null));
 
     private final UnpooledByteBufAllocator buffers = new UnpooledByteBufAllocator(false);
     private final ListAppender<ILoggingEvent> errors = new ListAppender<>();

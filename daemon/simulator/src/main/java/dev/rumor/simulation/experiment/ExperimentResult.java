@@ -72,8 +72,7 @@ public record ExperimentResult(
     /// @param seconds time of the broadcast
     /// @param millis time from the broadcast until the record reached the node, or -1 if it never did
     /// @param from the node that sent the record
-    public record Propagation(
-            int record, double seconds, int origin, List<Double> millis, List<Integer> from, List<Integer> hops) {}
+    public record Propagation(int record, double seconds, int origin, List<Double> millis, List<Integer> from) {}
 
     /// Whether all nodes had stored all acknowledged records at the end.
     public boolean isComplete() {

@@ -1,8 +1,6 @@
 package dev.rumor.simulation.experiment;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /// The path of one record to all nodes. Except for [#broadcastAt], all times are in nanoseconds since the
 /// broadcast, or -1 if the record has not reached enough nodes.
@@ -102,10 +100,6 @@ final class TrackedRecord {
     }
 
     ExperimentResult.Propagation propagation(long startedAt) {
-        List<Integer> hopCounts = new ArrayList<>();
-        for (byte each : hops) {
-            hopCounts.add(each - 1);
-        }
         return new ExperimentResult.Propagation(
                 number,
                 (broadcastAt - startedAt) / 1e9,
@@ -113,7 +107,6 @@ final class TrackedRecord {
                 Arrays.stream(reachedAfter)
                         .mapToObj(each -> each < 0 ? -1 : each / 1e6)
                         .toList(),
-                Arrays.stream(senders).boxed().toList(),
-                hopCounts);
+                Arrays.stream(senders).boxed().toList());
     }
 }

@@ -148,7 +148,7 @@ final class ProcessHistory {
     }
 
     void skip(Origin origin, Gap gap) {
-        log(origin).skip(gap.upTo());
+        log(origin).extend(gap.upTo());
         model.forEachRun(gap.after(), gap.upTo(), run -> {
             written.set(run.index());
             model.addMoved(origin, run);

@@ -56,11 +56,6 @@ final class ProcessLog {
         }
     }
 
-    /// The records after the end are lost.
-    void skip(Position newEnd) {
-        extend(newEnd);
-    }
-
     void trim(Position newBegin) {
         begin = newBegin;
         repair(Position.START, newBegin);

@@ -6,6 +6,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.ReplicaEvent;
 import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.entry.Change;
@@ -44,7 +45,14 @@ class CommitPlannerTest {
         public Status status() {
             Member self = new Member(SELF, 1, true, 0, false, List.of(), "1");
             return new Status(
-                    SELF, true, List.of(new Status.MemberStatus(self, Status.Reachability.CONNECTED)), List.of(), 0, 0);
+                    SELF,
+                    true,
+                    List.of(new Status.MemberStatus(self, Status.Reachability.CONNECTED)),
+                    List.of(),
+                    0,
+                    0,
+                    ClusterVersion.LOWEST,
+                    List.of());
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.deletions.Bucket;
@@ -56,7 +57,14 @@ class DeletionWarningsTest {
         public Status status() {
             Member self = new Member(SELF, 1, true, 0, false, List.of(), "1");
             return new Status(
-                    SELF, true, List.of(new Status.MemberStatus(self, Status.Reachability.SELF)), List.of(), 0, 0);
+                    SELF,
+                    true,
+                    List.of(new Status.MemberStatus(self, Status.Reachability.SELF)),
+                    List.of(),
+                    0,
+                    0,
+                    ClusterVersion.LOWEST,
+                    List.of());
         }
 
         @Override

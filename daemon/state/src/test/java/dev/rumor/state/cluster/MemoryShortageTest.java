@@ -191,7 +191,7 @@ class MemoryShortageTest {
                                     .withDetails(each.details),
                             each.isAbsent ? Reachability.ABSENT : Reachability.CONNECTED))
                     .toList();
-            return new Status(origin, true, members, List.of(), 0, 0);
+            return new Status(origin, true, members, List.of(), 0, 0, ClusterVersion.LOWEST, List.of());
         }
 
         @Override

@@ -6,6 +6,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestNode.Logged;
 import dev.rumor.state.entry.Draft;
@@ -59,7 +60,9 @@ class RetirementTest {
                 List.of(new Status.LogStatus(
                         node.origin, Position.START, new Position(last, 1), isCommitted ? last : 0)),
                 0,
-                0);
+                0,
+                ClusterVersion.LOWEST,
+                List.of());
         Retirement.nextWrites(node.map, status, expired).forEach(node::write);
     }
 

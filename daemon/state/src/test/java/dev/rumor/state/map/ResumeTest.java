@@ -8,6 +8,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestReplicaHost;
@@ -65,7 +66,7 @@ class ResumeTest {
                     .map(node -> new Member(node.origin, 1, true, 0, false, List.of("host:1"), "1"))
                     .map(member -> new Status.MemberStatus(member, Status.Reachability.CONNECTED))
                     .toList();
-            return new Status(own.origin, true, all, List.of(), 0, 0);
+            return new Status(own.origin, true, all, List.of(), 0, 0, ClusterVersion.LOWEST, List.of());
         }
 
         @Override

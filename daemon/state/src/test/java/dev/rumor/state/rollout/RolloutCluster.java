@@ -92,7 +92,8 @@ final class RolloutCluster {
 
         private void connect(Host peer) {
             long link = hosts.indexOf(peer) + 1;
-            occurred(new Event.Received(link, new Message.Hello("", 1, peer.origin, 1, 1, true, 0, "0.7.0")));
+            occurred(new Event.Received(
+                    link, new Message.Hello("", 1, peer.origin, 1, 1, true, 0, "0.7.0", ClusterVersion.LOWEST, null)));
             performed(new Effect.Accept(link, peer.origin.name()));
         }
 

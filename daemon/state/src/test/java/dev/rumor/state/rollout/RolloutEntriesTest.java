@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -52,7 +53,11 @@ class RolloutEntriesTest {
                 .map(each -> new Status.MemberStatus(each, Status.Reachability.CONNECTED))
                 .toList();
         return new RolloutTally(
-                rollout, new Status(starter.origin, true, members, List.of(), 0, 0), age.toNanos(), null, any -> false);
+                rollout,
+                new Status(starter.origin, true, members, List.of(), 0, 0, ClusterVersion.LOWEST, List.of()),
+                age.toNanos(),
+                null,
+                any -> false);
     }
 
     private void receiveHealthyReport(Origin from) {
@@ -75,7 +80,8 @@ class RolloutEntriesTest {
 
         String tooMany = "the data has more than 262144 keys and names";
         assertThatThrownBy(() -> RolloutNote.decode(notes)).hasMessage(tooMany);
-        assertThat(RolloutEnd.decode(end.encode()).explanation().reason().text()).endsWith(tooMany);
+        assertThat(RolloutEnd.decode(end.encode()).explanation().reason().text())
+                .endsWith(tooMany);
         assertThatThrownBy(() -> RolloutDefinition.decode(targets)).hasMessage(tooMany);
         assertThatThrownBy(() -> RolloutDefinition.decode(items)).hasMessage(tooMany);
     }
@@ -117,7 +123,8 @@ class RolloutEntriesTest {
         receiveHealthyReport(target.origin);
         Duration late = Duration.ofMinutes(1);
 
-        assertThat(tally(rollout, late).progress().reason().text()).contains("lacks the values that the rollout replaces");
+        assertThat(tally(rollout, late).progress().reason().text())
+                .contains("lacks the values that the rollout replaces");
 
         starter.receive(base);
         assertThat(tally(rollout, late).progress().reason().text()).isEmpty();

@@ -8,6 +8,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestReplicaHost;
@@ -81,7 +82,7 @@ class CopyVerifierTest {
                     .map(node -> new Member(node.origin, 1, node != victim || !isNew, 0, false, List.of("host:1"), "1"))
                     .map(member -> new Status.MemberStatus(member, Status.Reachability.CONNECTED))
                     .toList();
-            return new Status(victim.origin, true, all, List.of(), 0, 0);
+            return new Status(victim.origin, true, all, List.of(), 0, 0, ClusterVersion.LOWEST, List.of());
         }
 
         @Override
