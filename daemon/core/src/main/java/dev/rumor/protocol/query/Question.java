@@ -1,37 +1,24 @@
 package dev.rumor.protocol.query;
 
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 
 /// One question to all members, and the receiver of their answers.
 public interface Question {
 
-    /// The ordinal is part of the protocol.
+    /// The ordinal is part of the protocol. A member forwards a question with an unknown topic, and does not answer it.
     enum Topic {
-        FINDINGS(4),
-        USES(4),
-        CLIENTS(4),
-        TURN(5),
-        FORGET(5),
-        ACCESS(5),
-        HANDLING(6),
-        CONSUMERS(6),
-        JOBS(6),
-        RESTARTS(6),
-        DISMISS(7),
-        EVICTION(7);
-
-        private final ClusterVersion since;
-
-        Topic(int minorVersion) {
-            this.since = new ClusterVersion(0, minorVersion);
-        }
-
-        /// A member forwards a question with an unknown topic, and does not answer it.
-        public boolean isKnownTo(Member member) {
-            return !ClusterVersion.supportedBy(member.software()).isBefore(since);
-        }
+        FINDINGS,
+        USES,
+        CLIENTS,
+        TURN,
+        FORGET,
+        ACCESS,
+        HANDLING,
+        CONSUMERS,
+        JOBS,
+        RESTARTS,
+        DISMISS,
+        EVICTION
     }
 
     Topic topic();
