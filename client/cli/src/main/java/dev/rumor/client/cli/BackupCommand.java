@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
+
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -54,7 +56,7 @@ public final class BackupCommand implements Callable<Integer> {
     CommandSpec spec() {
         return node.addTo(new CommandBuilder("backup", this, DESCRIPTION)
                 .parameter(
-                        CommandBuilder.positional(0, "FILE", true, "The file to create, or - for standard output."),
+                        positional(0, "FILE", true, "The file to create, or - for standard output."),
                         BackupText::parseFile,
                         path -> file = path)
                 .flag("--force", "Replace an existing file, when the new backup is complete.", on -> force = on)

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.ReconnectingClient.RESTART_TIME;
 
 import dev.rumor.client.Acknowledgement;
@@ -85,14 +86,8 @@ public final class BroadcastCommand implements Callable<Integer> {
                                 .paramLabel("TOPIC")
                                 .defaultValue("")
                                 .description("Topic of the records. Default: no topic."),
-                        text -> text,
                         value -> topic = value)
-                .option(
-                        OptionSpec.builder("--file")
-                                .paramLabel("FILE")
-                                .description("Broadcast the lines of this file."),
-                        File::new,
-                        value -> file = value)
+                .option(named("--file", "FILE", "Broadcast the lines of this file."), File::new, value -> file = value)
                 .flag("--raw", "Keep a byte order mark, and a CR at the end of a line.", value -> raw = value)
                 .flag(
                         "--whole",
@@ -105,7 +100,6 @@ public final class BroadcastCommand implements Callable<Integer> {
                                 .arity("0..1")
                                 .paramLabel("TEXT")
                                 .description("The text of the record. Put -- before a text that starts with a dash."),
-                        value -> value,
                         value -> text = value);
         spec = node.addTo(command);
         return spec;

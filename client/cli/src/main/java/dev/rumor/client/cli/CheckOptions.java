@@ -64,7 +64,6 @@ final class CheckOptions {
                 .flag("--check-tls", "Use TLS for a gRPC or TCP check.", on -> usesTls = on)
                 .option(
                         named("--check-server-name", "NAME", "The name in the certificate. Default: the checked host."),
-                        text -> text,
                         text -> serverName = text)
                 .flag("--check-skip-verify", "Let the check accept any certificate.", on -> skipsVerify = on);
     }

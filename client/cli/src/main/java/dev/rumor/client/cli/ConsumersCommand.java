@@ -80,7 +80,6 @@ public final class ConsumersCommand implements Callable<Integer> {
                                 "NAME",
                                 "A member, or '*' for all. Default: all for the list, and the member of --node for an "
                                         + "ACTION."),
-                        text -> text,
                         value -> host = value)
                 .flag("--json", "Print JSON.", value -> json = value);
         spec = node.addTo(command);

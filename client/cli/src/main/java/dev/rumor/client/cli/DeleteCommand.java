@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
@@ -24,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -60,25 +61,20 @@ public final class DeleteCommand implements Callable<Integer> {
     CommandSpec spec() {
         CommandBuilder command = new CommandBuilder("delete", this, DESCRIPTION)
                 .option(
-                        OptionSpec.builder("--if-match")
-                                .paramLabel("ID")
-                                .description("Delete the key only if its current value has this id. Otherwise, exit "
+                        named(
+                                "--if-match",
+                                "ID",
+                                "Delete the key only if its current value has this id. Otherwise, exit "
                                         + "with code 6."),
                         RecordId::parse,
                         id -> expected = id)
                 .option(
-                        OptionSpec.builder("--prefix")
-                                .paramLabel("PREFIX")
-                                .description("Delete all keys that begin with this text, for example app/."),
-                        text -> text,
+                        named("--prefix", "PREFIX", "Delete all keys that begin with this text, for example app/."),
                         text -> prefix = text)
                 .flag("--dry-run", "With --prefix: print the keys, and delete nothing.", on -> dryRun = on)
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on)
-                .parameter(
-                        PositionalParamSpec.builder().arity("0..1").paramLabel("KEY"),
-                        text -> text,
-                        text -> key = text);
+                .parameter(PositionalParamSpec.builder().arity("0..1").paramLabel("KEY"), text -> key = text);
         spec = node.addTo(waitOptions.addTo(message.addTo(command)));
         return spec;
     }

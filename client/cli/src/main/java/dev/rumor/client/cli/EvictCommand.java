@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.RumorClient;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -73,12 +74,12 @@ public final class EvictCommand implements Callable<Integer> {
                                 .arity("0..1")
                                 .paramLabel("NAME")
                                 .description("Name of the member."),
-                        text -> text,
                         value -> name = value)
                 .option(
-                        OptionSpec.builder("--absent-for")
-                                .paramLabel("DURATION")
-                                .description("Instead of NAME: evict all members that the node has known to be absent"
+                        named(
+                                "--absent-for",
+                                "DURATION",
+                                "Instead of NAME: evict all members that the node has known to be absent"
                                         + " for this time, for example 1h."),
                         EvictCommand::parseDuration,
                         value -> absentFor = value)

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -13,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -40,16 +41,12 @@ public final class ExportCommand implements Callable<Integer> {
 
     CommandSpec spec() {
         CommandBuilder command = new CommandBuilder("export", this, DESCRIPTION)
-                .option(
-                        OptionSpec.builder("--prefix").paramLabel("PREFIX").description("The same as the argument."),
-                        text -> text,
-                        text -> prefixOption = text)
+                .option(named("--prefix", "PREFIX", "The same as the argument."), text -> prefixOption = text)
                 .parameter(
                         PositionalParamSpec.builder()
                                 .arity("0..1")
                                 .paramLabel("PREFIX")
                                 .description("Export only keys that begin with this text."),
-                        text -> text,
                         text -> prefix = text);
         spec = node.addTo(command);
         return spec;

@@ -61,10 +61,7 @@ public final class GetCommand implements Callable<Integer> {
                         CursorArgument::parse,
                         text -> after = text)
                 .flag("--json", "Print JSON. A staged value has the keys staged and rollout.", on -> json = on)
-                .parameter(
-                        PositionalParamSpec.builder().required(true).paramLabel("KEY"),
-                        text -> text,
-                        text -> key = text);
+                .parameter(PositionalParamSpec.builder().required(true).paramLabel("KEY"), text -> key = text);
         return node.addTo(command);
     }
 

@@ -36,7 +36,6 @@ final class HandlerOptions {
     CommandBuilder addTo(CommandBuilder builder) {
         return builder.option(
                         named("--exec", "COMMAND", "Run this shell command for each record, instead of printing it."),
-                        text -> text,
                         text -> command = text)
                 .option(
                         named(
@@ -60,7 +59,6 @@ final class HandlerOptions {
                                 "COMMAND",
                                 "Run this shell command for records that are no longer available, with their ids in "
                                         + "$RUMOR_GAP. Default: only report them."),
-                        text -> text,
                         text -> gapCommand = text)
                 .option(
                         named("--max-age", "DURATION", "Skip a record that is older than this before an attempt."),

@@ -1,5 +1,8 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
+
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryFilter;
@@ -74,21 +77,15 @@ final class HistoryCommand implements Callable<Integer> {
     }
 
     CommandSpec spec() {
-        command.option(
-                        CommandBuilder.named("--prefix", "PREFIX", "Print all keys that begin with this text."),
-                        text -> text,
-                        text -> prefix = text)
+        command.option(named("--prefix", "PREFIX", "Print all keys that begin with this text."), text -> prefix = text)
                 .flag("--all", "Print all keys. This is the default with --since or --author.", on -> all = on)
                 .option(
-                        CommandBuilder.named("--since", "TIME", "Print only the writes since this time: 10m, 14:30."),
+                        named("--since", "TIME", "Print only the writes since this time: 10m, 14:30."),
                         text -> PastTime.parse(text, ZonedDateTime.now()),
                         time -> since = time)
+                .option(named("--author", "NAME", "Print only the writes of this author."), text -> author = text)
                 .option(
-                        CommandBuilder.named("--author", "NAME", "Print only the writes of this author."),
-                        text -> text,
-                        text -> author = text)
-                .option(
-                        CommandBuilder.named("--limit", "N", "Print only the newest N writes."),
+                        named("--limit", "N", "Print only the newest N writes."),
                         HistoryCommand::parseLimit,
                         number -> limit = number)
                 .flag("--diff", "Print the lines that each write has changed.", on -> diff = on)
@@ -103,10 +100,7 @@ final class HistoryCommand implements Callable<Integer> {
                         "With --purge: delete retained broadcasts if the record log cannot lose the values otherwise.",
                         on -> deleteBroadcasts = on)
                 .flag("--yes", "With --purge: do not ask for confirmation.", on -> yes = on)
-                .parameter(
-                        CommandBuilder.positional(0, "KEY", false, "An existing or deleted key."),
-                        text -> text,
-                        text -> key = text);
+                .parameter(positional(0, "KEY", false, "An existing or deleted key."), text -> key = text);
         return node.addTo(waitOptions.addTo(command));
     }
 

@@ -20,7 +20,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -59,9 +58,10 @@ final class InitCommand implements Callable<Integer> {
                         UserText::path,
                         value -> directory = value)
                 .option(
-                        OptionSpec.builder("--metrics-token")
-                                .paramLabel("FILE")
-                                .description("Also create this file with a bearer value for Prometheus, unless it"
+                        named(
+                                "--metrics-token",
+                                "FILE",
+                                "Also create this file with a bearer value for Prometheus, unless it"
                                         + " exists. The group of the file can read it."),
                         UserText::path,
                         value -> metricsToken = value)

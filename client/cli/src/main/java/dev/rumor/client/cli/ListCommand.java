@@ -44,7 +44,6 @@ public final class ListCommand implements Callable<Integer> {
                                 .arity("0..1")
                                 .paramLabel("PREFIX")
                                 .description("Print only keys that begin with this text, for example flags/."),
-                        text -> text,
                         text -> prefix = text);
         return node.addTo(command);
     }

@@ -65,7 +65,6 @@ public final class MembersCommand implements Callable<Integer> {
         CommandBuilder command = new CommandBuilder("members", this, DESCRIPTION)
                 .parameter(
                         positional(0, "NAME", false, "Explain the state of this member."),
-                        text -> text,
                         text -> memberName = Optional.ofNullable(text))
                 .flag("--follow", "Print the members, and then each change.", value -> follows = value)
                 .flag("--json", "Print JSON.", value -> json = value);

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.TopicPatterns;
@@ -30,9 +32,7 @@ final class ReaderOptions {
     CommandBuilder addTo(CommandBuilder command) {
         return command.option(topics)
                 .option(
-                        OptionSpec.builder("--limit")
-                                .paramLabel("N")
-                                .description("Stop after N records. Default: no limit."),
+                        named("--limit", "N", "Stop after N records. Default: no limit."),
                         ReaderOptions::count,
                         value -> limit = value)
                 .flag("--json", "Print JSON.", value -> json = value)

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -73,8 +74,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private CommandBuilder options() {
         return new CommandBuilder("restore", this, DESCRIPTION)
                 .parameter(
-                        CommandBuilder.positional(
-                                0, "FILE", true, "A file of 'rumor backup', or - for standard input."),
+                        positional(0, "FILE", true, "A file of 'rumor backup', or - for standard input."),
                         BackupText::parseFile,
                         path -> file = path)
                 .option(
@@ -87,7 +87,6 @@ public final class RestoreCommand implements Callable<Integer> {
                         text -> name = text)
                 .option(
                         named("--prefix", "PREFIX", "Restore the keys that begin with this text; '' for all keys."),
-                        text -> text,
                         text -> prefix = text)
                 .flag("--dry-run", "Print what the command would do, and write nothing.", on -> dryRun = on)
                 .flag(

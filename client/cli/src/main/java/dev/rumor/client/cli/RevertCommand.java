@@ -1,5 +1,8 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
+
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
@@ -77,17 +80,14 @@ final class RevertCommand implements Callable<Integer> {
 
     CommandSpec spec() {
         command.option(
-                        CommandBuilder.named(
+                        named(
                                 "--to",
                                 "ID|TIME",
                                 "The id of a write, an age such as 10m, or a time such as 14:30, '2026-01-31 14:30' "
                                         + "or 2026-01-31T14:30:00Z. A time without a zone is local time."),
-                        text -> text,
                         text -> target = text)
                 .option(
-                        CommandBuilder.named(
-                                "--prefix", "PREFIX", "Restore all keys that begin with this text. Needs --to TIME."),
-                        text -> text,
+                        named("--prefix", "PREFIX", "Restore all keys that begin with this text. Needs --to TIME."),
                         text -> prefix = text)
                 .flag("--all", "Restore all keys of the cluster. Needs --to TIME.", on -> all = on)
                 .flag(
@@ -97,10 +97,7 @@ final class RevertCommand implements Callable<Integer> {
                 .flag("--dry-run", "Print the differences, and write nothing.", on -> dryRun = on)
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on)
-                .parameter(
-                        CommandBuilder.positional(0, "KEY", false, "An existing or deleted key."),
-                        text -> text,
-                        text -> key = text);
+                .parameter(positional(0, "KEY", false, "An existing or deleted key."), text -> key = text);
         return node.addTo(waitOptions.addTo(message.addTo(command)));
     }
 

@@ -58,11 +58,9 @@ final class ServiceAddCommand extends ServiceCommand {
                         value -> port = value)
                 .option(
                         named("--address", "HOST", "The address of the instance. Default: the address of the node."),
-                        text -> text,
                         text -> address = text)
                 .option(
                         named("--id", "ID", "Distinguishes the instances of one node. Default: NAME."),
-                        text -> text,
                         text -> id = text)
                 .option(addresses)
                 .option(tags)

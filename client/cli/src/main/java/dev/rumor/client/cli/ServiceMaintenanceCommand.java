@@ -33,7 +33,7 @@ final class ServiceMaintenanceCommand extends ServiceCommand {
     @Override
     CommandBuilder define() {
         return new CommandBuilder("maintenance", this, DESCRIPTION)
-                .parameter(positional(0, "ID", false, "The id of the instance."), text -> text, text -> id = text)
+                .parameter(positional(0, "ID", false, "The id of the instance."), text -> id = text)
                 .flag("--all", "The node itself, and so all its instances, instead of ID.", on -> all = on)
                 .flag("--end", "End the maintenance.", on -> ends = on)
                 .option(named("--reason", "TEXT", "Shown in lists."), ServiceLimits::notes, text -> reason = text);

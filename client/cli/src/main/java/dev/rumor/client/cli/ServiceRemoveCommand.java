@@ -29,7 +29,7 @@ final class ServiceRemoveCommand extends ServiceCommand {
     @Override
     CommandBuilder define() {
         return new CommandBuilder("remove", this, DESCRIPTION)
-                .parameter(positional(0, "ID", true, "The id of the instance."), text -> text, text -> id = text);
+                .parameter(positional(0, "ID", true, "The id of the instance."), text -> id = text);
     }
 
     @Override

@@ -33,19 +33,13 @@ final class ServiceReportCommand extends ServiceCommand {
     @Override
     CommandBuilder define() {
         return new CommandBuilder("report", this, DESCRIPTION)
-                .parameter(
-                        positional(0, "ID", false, "The id of an instance that has one check."),
-                        text -> text,
-                        text -> id = text)
-                .option(
-                        named("--check", "CHECK", "The id of any TTL check, instead of ID."),
-                        text -> text,
-                        text -> check = text)
+                .parameter(positional(0, "ID", false, "The id of an instance that has one check."), text -> id = text)
+                .option(named("--check", "CHECK", "The id of any TTL check, instead of ID."), text -> check = text)
                 .option(
                         named("--status", "STATUS", "passing, warning or critical. Default: passing."),
                         CheckStatus::parse,
                         value -> status = value)
-                .option(named("--output", "TEXT", "A short explanation."), text -> text, text -> output = text);
+                .option(named("--output", "TEXT", "A short explanation."), text -> output = text);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
@@ -25,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -67,18 +68,10 @@ public final class SetCommand implements Callable<Integer> {
 
     CommandSpec spec() {
         CommandBuilder command = new CommandBuilder("set", this, DESCRIPTION)
+                .option(named("--file", "FILE", "Use the content of this file."), File::new, path -> file = path)
+                .option(named("--batch", "FILE", "Set the keys in this file."), File::new, path -> batch = path)
                 .option(
-                        OptionSpec.builder("--file").paramLabel("FILE").description("Use the content of this file."),
-                        File::new,
-                        path -> file = path)
-                .option(
-                        OptionSpec.builder("--batch").paramLabel("FILE").description("Set the keys in this file."),
-                        File::new,
-                        path -> batch = path)
-                .option(
-                        OptionSpec.builder("--ttl")
-                                .paramLabel("DURATION")
-                                .description("Delete the key after this time, for example 30s or 7d."),
+                        named("--ttl", "DURATION", "Delete the key after this time, for example 30s or 7d."),
                         Quantity::parseTtl,
                         time -> ttl = time)
                 .flag(
@@ -87,10 +80,10 @@ public final class SetCommand implements Callable<Integer> {
                                 + "cluster.",
                         on -> whileUp = on)
                 .option(
-                        OptionSpec.builder("--if-match")
-                                .paramLabel("ID")
-                                .description("Set the key only if its current value has this id. Otherwise, exit with "
-                                        + "code 6."),
+                        named(
+                                "--if-match",
+                                "ID",
+                                "Set the key only if its current value has this id. Otherwise, exit with " + "code 6."),
                         RecordId::parse,
                         id -> expected = id)
                 .flag(
@@ -103,14 +96,12 @@ public final class SetCommand implements Callable<Integer> {
                                 .arity("0..1")
                                 .paramLabel("KEY")
                                 .description("1 to 512 bytes, for example flags/checkout."),
-                        text -> text,
                         text -> key = text)
                 .parameter(
                         PositionalParamSpec.builder()
                                 .arity("0..1")
                                 .paramLabel("VALUE")
                                 .description("Put -- before a value that starts with a dash."),
-                        text -> text,
                         text -> value = text);
         spec = node.addTo(waitOptions.addTo(message.addTo(command)));
         return spec;

@@ -75,15 +75,12 @@ final class TokenCommand implements Callable<Integer> {
                         value -> accessFile = value)
                 .option(
                         named("--secret-file", "FILE", "The secret of the cluster. Default: $RUMOR_SECRET_FILE."),
-                        text -> text,
                         value -> secretFile = value)
                 .option(
                         named("--tls-ca", "FILE", "The authorities of the cluster. Default: $RUMOR_TLS_CA."),
-                        text -> text,
                         value -> authorities = value)
                 .option(
                         named("--cluster", "NAME", "The cluster, for --tls-ca. Default: $RUMOR_CLUSTER, or default."),
-                        text -> text,
                         value -> cluster = value)
                 .option(
                         named(

@@ -1,5 +1,7 @@
 package dev.rumor.client.jobs;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorClient;
@@ -91,9 +93,7 @@ public final class ApplyCommand implements Callable<Integer> {
                         on -> withholdsSecrets = on)
                 .option(with)
                 .option(
-                        CommandBuilder.named(
-                                "--as", "MEMBER", "With --dry-run: use the name and the tags of this member."),
-                        text -> text,
+                        named("--as", "MEMBER", "With --dry-run: use the name and the tags of this member."),
                         text -> member = text)
                 .parameter(
                         PositionalParamSpec.builder()

@@ -51,6 +51,11 @@ public final class CommandBuilder {
                 .build());
     }
 
+    /// Adds an option whose value is any text.
+    public CommandBuilder option(OptionSpec.Builder option, Consumer<String> field) {
+        return option(option, text -> text, field);
+    }
+
     /// Defines an option that can be repeated. [#values] returns its texts.
     public static OptionSpec repeatable(String name, String label, String description) {
         return named(name, label, description + " Can be repeated.")
@@ -90,6 +95,11 @@ public final class CommandBuilder {
                 .setter(new FieldSetter<>(field))
                 .build());
         return this;
+    }
+
+    /// Adds an argument that is any text.
+    public CommandBuilder parameter(PositionalParamSpec.Builder parameter, Consumer<String> field) {
+        return parameter(parameter, text -> text, field);
     }
 
     public CommandSpec spec() {

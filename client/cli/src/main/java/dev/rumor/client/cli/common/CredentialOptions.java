@@ -42,7 +42,6 @@ public final class CredentialOptions {
     private void add(CommandBuilder command, String name, String variable, String description) {
         command.option(
                 OptionSpec.builder(name).paramLabel("FILE").description(description + " Default: $" + variable + "."),
-                text -> text,
                 value -> chosen.put(variable, value));
     }
 

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.common;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import org.jspecify.annotations.NullMarked;
 
 /// The option of the commands that change keys.
@@ -10,11 +12,7 @@ public final class MessageOption {
 
     public CommandBuilder addTo(CommandBuilder command) {
         return command.option(
-                CommandBuilder.named(
-                        "--message",
-                        "TEXT",
-                        "The reason for the change, at most 1,024 bytes. 'rumor history' shows it."),
-                value -> value,
+                named("--message", "TEXT", "The reason for the change, at most 1,024 bytes. 'rumor history' shows it."),
                 value -> text = value);
     }
 

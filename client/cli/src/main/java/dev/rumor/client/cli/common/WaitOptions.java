@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.common;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
@@ -53,7 +55,6 @@ public final class WaitOptions {
                                         + "node. "
                                         + handlers.help
                                         + "Default: ${DEFAULT-VALUE}."),
-                        text -> text,
                         value -> quorum = value)
                 .option(
                         within("Time limit of --wait for each record: 1ms to 24h. Default: 5s"
@@ -81,7 +82,7 @@ public final class WaitOptions {
     }
 
     private static OptionSpec.Builder within(String description) {
-        return OptionSpec.builder("--within").paramLabel("DURATION").description(description);
+        return named("--within", "DURATION", description);
     }
 
     private static String requireHandled(String text) {

@@ -50,7 +50,7 @@ final class RolloutControlCommand extends RolloutCommand {
     @Override
     CommandBuilder define() {
         CommandBuilder command = new CommandBuilder(action.name().toLowerCase(Locale.ROOT), this, action.description)
-                .parameter(positional(0, "ID", true, "See 'rumor rollout list'."), text -> text, text -> id = text);
+                .parameter(positional(0, "ID", true, "See 'rumor rollout list'."), text -> id = text);
         return switch (action) {
             case RESUME -> StageOptions.addTolerate(command, count -> tolerated = OptionalInt.of(count));
             case UNDO -> waitOptions.addHandledTo(message.addTo(command));
@@ -119,8 +119,7 @@ final class RolloutControlCommand extends RolloutCommand {
     }
 
     private void print(RolloutReport report, String text) {
-        stdio.out()
-                .println(json ? RolloutJson.status(report, hide.values()) : TerminalText.escape(text));
+        stdio.out().println(json ? RolloutJson.status(report, hide.values()) : TerminalText.escape(text));
         stdio.out().flush();
     }
 }

@@ -55,10 +55,9 @@ final class RolloutStartCommand extends RolloutCommand {
                         named("--batch", "FILE", "Change the keys in this file, which has the format of export."),
                         File::new,
                         path -> batch = path)
-                .parameter(positional(0, "KEY", false, "For example limits/rate."), text -> text, text -> key = text)
+                .parameter(positional(0, "KEY", false, "For example limits/rate."), text -> key = text)
                 .parameter(
                         positional(1, "VALUE", false, "Put -- before a value that starts with a dash."),
-                        text -> text,
                         text -> value = text);
     }
 

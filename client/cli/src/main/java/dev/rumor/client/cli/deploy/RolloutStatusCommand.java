@@ -36,7 +36,7 @@ final class RolloutStatusCommand extends RolloutCommand {
                         "--follow",
                         "Show the progress, and exit with code 0 only if the values have become stable.",
                         on -> follows = on)
-                .parameter(positional(0, "ID", false, "Default: the newest rollout."), text -> text, text -> {
+                .parameter(positional(0, "ID", false, "Default: the newest rollout."), text -> {
                     id = text;
                     isNewest = false;
                 });
@@ -75,7 +75,8 @@ final class RolloutStatusCommand extends RolloutCommand {
                 .row("rollout", report.id())
                 .row(
                         "state",
-                        RolloutText.state(report, hide.values()) + (report.isUndone() ? ", and then undone" : "")
+                        RolloutText.state(report, hide.values())
+                                + (report.isUndone() ? ", and then undone" : "")
                                 + RolloutText.hint(report))
                 .row("keys", RolloutText.keys(report, RolloutText.MAX_NAMES))
                 .row("author", RolloutText.author(report));

@@ -90,7 +90,7 @@ public final class SchemaCommands {
 
     private CommandSpec defineWrite(CommandBuilder command) {
         String help = "A key, or a prefix that ends with /. A * matches any characters, as in 'apps/*.json'.";
-        command.parameter(positional(0, "PATTERN", true, help), text -> text, text -> pattern = text);
+        command.parameter(positional(0, "PATTERN", true, help), text -> pattern = text);
         return define(waitOptions.addTo(command));
     }
 

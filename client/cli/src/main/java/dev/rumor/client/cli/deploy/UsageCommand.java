@@ -46,23 +46,13 @@ public final class UsageCommand implements Callable<Integer> {
 
     public CommandSpec spec() {
         spec = node.addTo(new CommandBuilder("usage", this, DESCRIPTION)
-                .option(
-                        named("--prefix", "PREFIX", "All keys that begin with this text."),
-                        text -> text,
-                        text -> prefix = text)
+                .option(named("--prefix", "PREFIX", "All keys that begin with this text."), text -> prefix = text)
                 .option(
                         named("--forget", "CLIENT", "Forget these reads of a client. Needs the right set."),
-                        text -> text,
                         text -> forgotten = text)
-                .option(
-                        named("--host", "NAME", "With --forget: only on this member."),
-                        text -> text,
-                        text -> host = text)
+                .option(named("--host", "NAME", "With --forget: only on this member."), text -> host = text)
                 .flag("--json", "Print JSON.", on -> json = on)
-                .parameter(
-                        positional(0, "KEY", false, "A key, or a prefix that ends with /."),
-                        text -> text,
-                        text -> key = text));
+                .parameter(positional(0, "KEY", false, "A key, or a prefix that ends with /."), text -> key = text));
         return spec;
     }
 

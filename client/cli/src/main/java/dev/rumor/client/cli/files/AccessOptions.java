@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.files;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import java.io.IOException;
@@ -13,7 +15,6 @@ import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.OptionSpec;
 
 /// The mode and the owner that a watcher or a job gives to its files.
 @NullMarked
@@ -39,16 +40,18 @@ public final class AccessOptions {
 
     public CommandBuilder addTo(CommandBuilder builder) {
         return builder.option(
-                        OptionSpec.builder("--mode")
-                                .paramLabel("MODE")
-                                .description("The permissions of the files of --write, for example 640. Default: "
+                        named(
+                                "--mode",
+                                "MODE",
+                                "The permissions of the files of --write, for example 640. Default: "
                                         + "each file keeps its permissions."),
                         AccessOptions::parseMode,
                         value -> mode = value)
                 .option(
-                        OptionSpec.builder("--owner")
-                                .paramLabel("USER[:GROUP]")
-                                .description("The owner of the files of --write, as names or numbers. Default: each "
+                        named(
+                                "--owner",
+                                "USER[:GROUP]",
+                                "The owner of the files of --write, as names or numbers. Default: each "
                                         + "file keeps its owner."),
                         AccessOptions::parseOwner,
                         value -> owner = value);

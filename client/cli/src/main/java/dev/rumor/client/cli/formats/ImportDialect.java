@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.formats;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.text.ShortList;
@@ -97,22 +99,20 @@ final class ImportDialect {
 
     CommandBuilder addTo(CommandBuilder command) {
         command.option(
-                CommandBuilder.named(
+                named(
                         "--encoding",
                         "NAME",
                         "For example ISO-8859-1. Default: UTF-8, or UTF-16 with a byte order mark."),
                 InputText::parseEncoding,
                 value -> encoding = value);
         command.option(
-                CommandBuilder.named(
-                        "--profile", "NAMES", "Merge the documents of these Spring profiles, separated by commas."),
+                named("--profile", "NAMES", "Merge the documents of these Spring profiles, separated by commas."),
                 Profiles::parseNames,
                 names -> profiles = names);
         for (Rule rule : Rule.values()) {
             String help = rule.help + " One of "
                     + rule.choices.replaceFirst("\\|", " (default)|").replace("|", ", ") + ".";
-            command.option(
-                    CommandBuilder.named(rule.option(), "HOW", help), rule::parse, choice -> chosen.put(rule, choice));
+            command.option(named(rule.option(), "HOW", help), rule::parse, choice -> chosen.put(rule, choice));
         }
         return command;
     }

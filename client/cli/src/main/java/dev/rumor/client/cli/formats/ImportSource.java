@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.formats;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.RumorException;
@@ -17,7 +18,6 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -40,29 +40,24 @@ public final class ImportSource {
 
     public CommandBuilder addTo(CommandBuilder command) {
         command.option(
-                        OptionSpec.builder("--format")
-                                .paramLabel("FORMAT")
-                                .description(ImportFormat.NAMES + ". Default: detected from the content and name."),
+                        named(
+                                "--format",
+                                "FORMAT",
+                                ImportFormat.NAMES + ". Default: detected from the content and name."),
                         ImportFormat::parse,
                         value -> format = value)
                 .option(
-                        OptionSpec.builder("--prefix")
-                                .paramLabel("PREFIX")
-                                .description("Put this text before each key, for example app/."),
+                        named("--prefix", "PREFIX", "Put this text before each key, for example app/."),
                         ImportSource::parsePrefix,
                         text -> prefix = text)
                 .option(
-                        OptionSpec.builder("--strip-prefix")
-                                .paramLabel("PREFIX")
-                                .description("First remove this text from the start of each key."),
-                        text -> text,
+                        named("--strip-prefix", "PREFIX", "First remove this text from the start of each key."),
                         text -> stripped = text)
                 .parameter(
                         PositionalParamSpec.builder()
                                 .arity("0..1")
                                 .paramLabel("FILE")
                                 .description("A file or a directory. Default: standard input."),
-                        text -> text,
                         text -> path = text);
         return dialect.addTo(command);
     }

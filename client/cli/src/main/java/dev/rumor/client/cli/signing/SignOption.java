@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.signing;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -31,8 +33,7 @@ public final class SignOption {
                         "Sign the input with your token, as the whole set of keys below --prefix.",
                         on -> isSet = on)
                 .option(
-                        CommandBuilder.named(
-                                "--sign-with", "FILE", "Like --sign, but with a key from 'rumor token --signer'."),
+                        named("--sign-with", "FILE", "Like --sign, but with a key from 'rumor token --signer'."),
                         UserText::path,
                         file -> keyFile = file);
     }

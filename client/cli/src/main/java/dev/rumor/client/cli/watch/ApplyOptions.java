@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.watch;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.RumorException;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -62,19 +64,20 @@ final class ApplyOptions {
     /// Adds these options after the command's own options.
     CommandBuilder addTo(CommandBuilder builder) {
         builder.option(
-                OptionSpec.builder("--write")
-                        .paramLabel("DIR")
-                        .description("Keep a file with the value of each key in this directory. The path of "
+                named(
+                        "--write",
+                        "DIR",
+                        "Keep a file with the value of each key in this directory. The path of "
                                 + "the file is the key without PREFIX."),
                 text -> UserText.path(text).toAbsolutePath(),
                 path -> directory = path);
         return access.addTo(builder)
                 .option(
-                        OptionSpec.builder("--exec")
-                                .paramLabel("COMMAND")
-                                .description("Run this shell command after each change. If it fails, restore the "
+                        named(
+                                "--exec",
+                                "COMMAND",
+                                "Run this shell command after each change. If it fails, restore the "
                                         + "previous files, and end the rollout of the change."),
-                        text -> text,
                         text -> command = text)
                 .flag(
                         "--share-output",
@@ -84,16 +87,15 @@ final class ApplyOptions {
                 .option(timeouts)
                 .option(retry)
                 .option(
-                        OptionSpec.builder("--spread")
-                                .paramLabel("DURATION")
-                                .description("Wait for a random time up to this limit before each change, for example "
+                        named(
+                                "--spread",
+                                "DURATION",
+                                "Wait for a random time up to this limit before each change, for example "
                                         + "30s, so that not all hosts change at the same time."),
                         Quantity::parseTimeout,
                         time -> spread = time)
                 .option(
-                        OptionSpec.builder("--halt-on-failure")
-                                .paramLabel("N")
-                                .description("Do not apply a change that has failed on N other hosts."),
+                        named("--halt-on-failure", "N", "Do not apply a change that has failed on N other hosts."),
                         ApplyOptions::parseCount,
                         count -> maxFailures = count);
     }

@@ -81,7 +81,6 @@ public final class WatchCommand implements Callable<Integer> {
                                 .arity("0..1")
                                 .paramLabel("PREFIX")
                                 .description("Watch only keys that begin with this text, for example flags/."),
-                        text -> text,
                         text -> prefix = text);
         spec = node.addTo(apply.addTo(service.addTo(command)));
         return spec;
