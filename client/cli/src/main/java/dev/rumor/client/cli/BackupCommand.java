@@ -5,9 +5,9 @@ import static dev.rumor.client.cli.common.CommandBuilder.positional;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.shared.BackupContent;
@@ -24,12 +24,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
-import picocli.CommandLine.Model.CommandSpec;
 
 @NullMarked
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Save the keys, their history and the rollouts of a running node in a file.",
@@ -46,21 +44,20 @@ public final class BackupCommand implements Callable<Integer> {
     private Path file = Path.of("");
     private boolean force;
     private boolean json;
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public BackupCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        return node.addTo(new CommandBuilder("backup", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("backup", this, DESCRIPTION)
                 .parameter(
                         positional(0, "FILE", true, "The file to create, or - for standard output."),
                         BackupText::parseFile,
                         path -> file = path)
                 .flag("--force", "Replace an existing file, when the new backup is complete.", on -> force = on)
-                .flag("--json", "Print JSON.", on -> json = on));
+                .flag("--json", "Print JSON.", on -> json = on);
     }
 
     @Override

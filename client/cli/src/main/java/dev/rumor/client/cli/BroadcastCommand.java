@@ -7,10 +7,10 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.MissingReceipts;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.ReconnectingClient;
@@ -26,13 +26,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class BroadcastCommand implements Callable<Integer> {
+public final class BroadcastCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Broadcast a text, or the lines of a file or of standard input, to all members of the cluster.",
@@ -60,7 +57,6 @@ public final class BroadcastCommand implements Callable<Integer> {
         ""
     };
 
-    private CommandSpec spec;
     private String topic;
     private File file;
     private boolean json;
@@ -69,17 +65,16 @@ public final class BroadcastCommand implements Callable<Integer> {
     private boolean whole;
     private String text;
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.CONSUMERS);
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
     private Wait wait;
     private MissingReceipts missingReceipts;
 
     public BroadcastCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        CommandBuilder command = waitOptions
+    @Override
+    protected CommandBuilder define() {
+        return waitOptions
                 .addTo(new CommandBuilder("broadcast", this, DESCRIPTION))
                 .option(
                         OptionSpec.builder("--topic")
@@ -101,8 +96,6 @@ public final class BroadcastCommand implements Callable<Integer> {
                                 .paramLabel("TEXT")
                                 .description("The text of the record. Put -- before a text that starts with a dash."),
                         value -> text = value);
-        spec = node.addTo(command);
-        return spec;
     }
 
     @Override
@@ -134,19 +127,17 @@ public final class BroadcastCommand implements Callable<Integer> {
 
     private void checkUsage() {
         if (text != null && file != null) {
-            throw new ParameterException(spec.commandLine(), "TEXT and --file cannot be combined");
+            throw usageError("TEXT and --file cannot be combined");
         }
         if (text != null && whole) {
-            throw new ParameterException(spec.commandLine(), "TEXT and --whole cannot be combined");
+            throw usageError("TEXT and --whole cannot be combined");
         }
         if (json && quiet) {
-            throw new ParameterException(spec.commandLine(), "--json and --quiet cannot be combined");
+            throw usageError("--json and --quiet cannot be combined");
         }
         int topicBytes = topic.getBytes(StandardCharsets.UTF_8).length;
         if (topicBytes > RumorClient.MAX_TOPIC_BYTES) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--topic: must have at most " + RumorClient.MAX_TOPIC_BYTES + " bytes, not " + topicBytes);
+            throw usageError("--topic: must have at most " + RumorClient.MAX_TOPIC_BYTES + " bytes, not " + topicBytes);
         }
         wait = waitOptions.toWait(spec);
         missingReceipts = new MissingReceipts(wait);

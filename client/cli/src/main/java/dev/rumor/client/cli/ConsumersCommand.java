@@ -7,9 +7,9 @@ import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.consumers.ConsumerMessages;
@@ -20,11 +20,8 @@ import dev.rumor.client.text.Timestamps;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class ConsumersCommand implements Callable<Integer> {
+public final class ConsumersCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "List consumers and jobs, remove one, or dismiss its failures.",
@@ -48,24 +45,21 @@ public final class ConsumersCommand implements Callable<Integer> {
         ""
     };
 
-    private CommandSpec spec;
-
     /// Null for the list.
     private String action;
 
     private String name;
     private String host;
     private boolean json;
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public ConsumersCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
     /// `remove` is no subcommand, because a subcommand would ignore `--node` and `--host` before its name.
-    CommandSpec spec() {
-        CommandBuilder command = new CommandBuilder("consumers", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("consumers", this, DESCRIPTION)
                 .parameter(
                         positional(0, "ACTION", false, "The word remove or dismiss."),
                         ConsumersCommand::parseAction,
@@ -82,8 +76,6 @@ public final class ConsumersCommand implements Callable<Integer> {
                                         + "ACTION."),
                         value -> host = value)
                 .flag("--json", "Print JSON.", value -> json = value);
-        spec = node.addTo(command);
-        return spec;
     }
 
     private static String parseAction(String word) {
@@ -97,9 +89,9 @@ public final class ConsumersCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (action != null && name == null) {
-            throw new ParameterException(spec.commandLine(), action + " needs NAME");
+            throw usageError(action + " needs NAME");
         } else if (action != null && host == null && node.namesSeveral()) {
-            throw new ParameterException(spec.commandLine(), "with a list of nodes, " + action + " needs --host");
+            throw usageError("with a list of nodes, " + action + " needs --host");
         }
         try (RumorClient client = node.connect()) {
             if (action == null) {

@@ -7,13 +7,13 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
@@ -24,12 +24,9 @@ import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.json.JsonFormat;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class DeleteCommand implements Callable<Integer> {
+public final class DeleteCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Delete a key, or all keys with a prefix, on all nodes.",
@@ -42,7 +39,6 @@ public final class DeleteCommand implements Callable<Integer> {
         ""
     };
 
-    private CommandSpec spec;
     private String key;
     private String prefix;
     private boolean dryRun;
@@ -50,15 +46,14 @@ public final class DeleteCommand implements Callable<Integer> {
     private boolean json;
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
     private final MessageOption message = new MessageOption();
-    private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
-    private final Stdio stdio;
 
     public DeleteCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
+    @Override
+    protected CommandBuilder define() {
         CommandBuilder command = new CommandBuilder("delete", this, DESCRIPTION)
                 .option(
                         named(
@@ -75,8 +70,7 @@ public final class DeleteCommand implements Callable<Integer> {
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(PositionalParamSpec.builder().arity("0..1").paramLabel("KEY"), text -> key = text);
-        spec = node.addTo(waitOptions.addTo(message.addTo(command)));
-        return spec;
+        return waitOptions.addTo(message.addTo(command));
     }
 
     @Override
@@ -94,12 +88,6 @@ public final class DeleteCommand implements Callable<Integer> {
 
     private HandledKeys handled() {
         return new HandledKeys(waitOptions, json, stdio);
-    }
-
-    private void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new ParameterException(spec.commandLine(), problem);
-        }
     }
 
     private int deleteKey(ReconnectingClient daemon, Wait wait) {

@@ -5,8 +5,8 @@ import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
@@ -16,15 +16,12 @@ import dev.rumor.client.text.Quantity;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 
 /// Follows the conventions of Nagios plugins: the first line is the summary, and the exit code is the status.
 @NullMarked
-final class DoctorCommand implements Callable<Integer> {
+final class DoctorCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Check all members, and list each problem with its remedy.",
@@ -38,19 +35,19 @@ final class DoctorCommand implements Callable<Integer> {
 
     private final OptionSpec ignored = CommandBuilder.repeatable(
             "--ignore", "KIND", "Leave out this kind, for example broken_link if hosts are behind NAT.");
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
     private boolean json;
 
     DoctorCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        CommandSpec spec = node.addTo(new CommandBuilder("doctor", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        CommandBuilder command = new CommandBuilder("doctor", this, DESCRIPTION)
                 .option(ignored)
-                .flag("--json", "Print JSON.", value -> json = value));
-        spec.usageMessage()
+                .flag("--json", "Print JSON.", value -> json = value);
+        command.spec()
+                .usageMessage()
                 .exitCodeList(new TreeMap<>(Map.of(
                         " 0",
                         "no findings",
@@ -60,7 +57,7 @@ final class DoctorCommand implements Callable<Integer> {
                         "a critical finding, or an invalid command line",
                         " 3",
                         "unknown: a member or the node itself has not answered")));
-        return spec;
+        return command;
     }
 
     @Override
@@ -68,8 +65,7 @@ final class DoctorCommand implements Callable<Integer> {
         List<String> kinds = CommandBuilder.values(ignored);
         for (String each : kinds) {
             if (!Finding.KINDS.contains(each)) {
-                throw new ParameterException(
-                        ignored.command().commandLine(),
+                throw usageError(
                         "--ignore: '" + each + "' is not a kind; use one of " + String.join(", ", Finding.KINDS));
             }
         }

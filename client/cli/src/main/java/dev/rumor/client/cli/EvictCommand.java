@@ -6,9 +6,9 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
@@ -17,12 +17,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class EvictCommand implements Callable<Integer> {
+public final class EvictCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Remove a member that will not return.",
@@ -52,7 +49,6 @@ public final class EvictCommand implements Callable<Integer> {
     private static final String JOINS_AGAIN =
             "an evicted member will join again if its daemon still runs or restarts; see 'rumor evict --help'";
 
-    private CommandSpec spec;
     private String name;
     private Duration absentFor;
     private boolean force;
@@ -60,15 +56,14 @@ public final class EvictCommand implements Callable<Integer> {
     private boolean json;
     private boolean hasEvicted;
     private boolean needsMajority;
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public EvictCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        CommandBuilder command = new CommandBuilder("evict", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("evict", this, DESCRIPTION)
                 .parameter(
                         PositionalParamSpec.builder()
                                 .arity("0..1")
@@ -86,18 +81,15 @@ public final class EvictCommand implements Callable<Integer> {
                 .flag("--force", "Evict the member even if the node cannot reach a majority.", value -> force = value)
                 .flag("--yes", "Do not ask for confirmation.", value -> yes = value)
                 .flag("--json", "Print JSON.", value -> json = value);
-        spec = node.addTo(command);
-        return spec;
     }
 
     @Override
     public Integer call() throws IOException {
         if ((name == null) == (absentFor == null)) {
-            throw new ParameterException(
-                    spec.commandLine(), name == null ? "evict needs NAME" : "evict takes either NAME or --absent-for");
+            throw usageError(name == null ? "evict needs NAME" : "evict takes either NAME or --absent-for");
         }
         if (!yes && !stdio.isInteractive()) {
-            throw new ParameterException(spec.commandLine(), "not a terminal; use --yes to confirm");
+            throw usageError("not a terminal; use --yes to confirm");
         }
         try (RumorClient client = node.connect()) {
             List<String> names = name == null ? absentMembers(client) : List.of(name);

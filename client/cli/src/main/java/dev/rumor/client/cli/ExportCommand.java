@@ -4,21 +4,18 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.KeyLine;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Print all keys, or those with a prefix, as lines of JSON.",
@@ -29,18 +26,16 @@ public final class ExportCommand implements Callable<Integer> {
         ""
     };
 
-    private CommandSpec spec;
     private String prefix = "";
     private String prefixOption;
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public ExportCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        CommandBuilder command = new CommandBuilder("export", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("export", this, DESCRIPTION)
                 .option(named("--prefix", "PREFIX", "The same as the argument."), text -> prefixOption = text)
                 .parameter(
                         PositionalParamSpec.builder()
@@ -48,14 +43,12 @@ public final class ExportCommand implements Callable<Integer> {
                                 .paramLabel("PREFIX")
                                 .description("Export only keys that begin with this text."),
                         text -> prefix = text);
-        spec = node.addTo(command);
-        return spec;
     }
 
     @Override
     public Integer call() {
         if (prefixOption != null && !prefix.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "PREFIX and --prefix cannot be combined");
+            throw usageError("PREFIX and --prefix cannot be combined");
         }
         try (RumorClient client = node.connect()) {
             List<KeyValue> values = new ArrayList<>(); // a lost connection must not leave half a backup

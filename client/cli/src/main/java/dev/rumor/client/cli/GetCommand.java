@@ -2,10 +2,10 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.json.JsonFormat;
@@ -14,12 +14,10 @@ import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-public final class GetCommand implements Callable<Integer> {
+public final class GetCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Print the value of a key.",
@@ -41,15 +39,14 @@ public final class GetCommand implements Callable<Integer> {
     private boolean history;
     private boolean stable;
     private boolean json;
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public GetCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        CommandBuilder command = new CommandBuilder("get", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("get", this, DESCRIPTION)
                 .flag("--history", "Print the latest writes.", on -> history = on)
                 .flag("--stable", "Ignore a value that a rollout has staged on this node.", on -> stable = on)
                 .option(
@@ -62,7 +59,6 @@ public final class GetCommand implements Callable<Integer> {
                         text -> after = text)
                 .flag("--json", "Print JSON. A staged value has the keys staged and rollout.", on -> json = on)
                 .parameter(PositionalParamSpec.builder().required(true).paramLabel("KEY"), text -> key = text);
-        return node.addTo(command);
     }
 
     @Override

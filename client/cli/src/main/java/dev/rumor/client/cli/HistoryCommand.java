@@ -13,11 +13,11 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.Purged;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MissingReceipts;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
@@ -34,14 +34,11 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 @NullMarked
-final class HistoryCommand implements Callable<Integer> {
+final class HistoryCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Print the earlier values of a key, with their authors.",
@@ -66,18 +63,17 @@ final class HistoryCommand implements Callable<Integer> {
     private boolean deleteBroadcasts;
     private boolean yes;
     private boolean json;
-    private final CommandBuilder command = new CommandBuilder("history", this, DESCRIPTION);
     private final WaitOptions waitOptions = new WaitOptions();
-    private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
-    private final Stdio stdio;
 
     HistoryCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        command.option(named("--prefix", "PREFIX", "Print all keys that begin with this text."), text -> prefix = text)
+    @Override
+    protected CommandBuilder define() {
+        CommandBuilder command = new CommandBuilder("history", this, DESCRIPTION)
+                .option(named("--prefix", "PREFIX", "Print all keys that begin with this text."), text -> prefix = text)
                 .flag("--all", "Print all keys. This is the default with --since or --author.", on -> all = on)
                 .option(
                         named("--since", "TIME", "Print only the writes since this time: 10m, 14:30."),
@@ -101,7 +97,7 @@ final class HistoryCommand implements Callable<Integer> {
                         on -> deleteBroadcasts = on)
                 .flag("--yes", "With --purge: do not ask for confirmation.", on -> yes = on)
                 .parameter(positional(0, "KEY", false, "An existing or deleted key."), text -> key = text);
-        return node.addTo(waitOptions.addTo(command));
+        return waitOptions.addTo(command);
     }
 
     private static long parseLimit(String text) {
@@ -113,7 +109,7 @@ final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Wait wait = waitOptions.toWait(command.spec());
+        Wait wait = waitOptions.toWait(spec);
         int selections = (key == null ? 0 : 1) + (prefix == null ? 0 : 1) + (all ? 1 : 0);
         require(
                 selections == 1 || selections == 0 && hasFilter(),
@@ -145,12 +141,6 @@ final class HistoryCommand implements Callable<Integer> {
 
     private boolean hasFilter() {
         return since != null || author != null;
-    }
-
-    private void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new ParameterException(command.spec().commandLine(), problem);
-        }
     }
 
     private int print(RumorClient client, HistoryQuery query) {

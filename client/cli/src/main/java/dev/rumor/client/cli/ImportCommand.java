@@ -4,12 +4,12 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
@@ -23,11 +23,9 @@ import dev.rumor.client.cli.signing.UnsignedWrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 
-public final class ImportCommand implements Callable<Integer> {
+public final class ImportCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Set the keys in a file, in a directory, or in standard input.",
@@ -43,7 +41,6 @@ public final class ImportCommand implements Callable<Integer> {
         ""
     };
 
-    private CommandSpec spec;
     private boolean dryRun;
     private boolean prune;
     private boolean force;
@@ -52,15 +49,14 @@ public final class ImportCommand implements Callable<Integer> {
     private final SignOption sign = new SignOption();
     private final MessageOption message = new MessageOption();
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
-    private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
-    private final Stdio stdio;
 
     public ImportCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
+    @Override
+    protected CommandBuilder define() {
         CommandBuilder command = source.addTo(new CommandBuilder("import", this, DESCRIPTION))
                 .flag("--dry-run", "Print the differences, and write nothing.", on -> dryRun = on)
                 .flag("--prune", ImportSource.PRUNE_HELP, on -> prune = on)
@@ -70,8 +66,7 @@ public final class ImportCommand implements Callable<Integer> {
                         on -> force = on)
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on);
-        spec = node.addTo(waitOptions.addHandledTo(message.addTo(sign.addTo(command))));
-        return spec;
+        return waitOptions.addHandledTo(message.addTo(sign.addTo(command)));
     }
 
     @Override

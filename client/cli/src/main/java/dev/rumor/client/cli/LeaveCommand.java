@@ -1,18 +1,16 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-public final class LeaveCommand implements Callable<Integer> {
+public final class LeaveCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Remove a node from the cluster permanently and stop it.",
@@ -30,15 +28,14 @@ public final class LeaveCommand implements Callable<Integer> {
 
     private Duration within;
     private boolean json;
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public LeaveCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        CommandBuilder command = new CommandBuilder("leave", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("leave", this, DESCRIPTION)
                 .option(
                         OptionSpec.builder("--within")
                                 .paramLabel("DURATION")
@@ -48,7 +45,6 @@ public final class LeaveCommand implements Callable<Integer> {
                         Quantity::parseTimeout,
                         value -> within = value)
                 .flag("--json", "Print JSON.", value -> json = value);
-        return node.addTo(command);
     }
 
     @Override

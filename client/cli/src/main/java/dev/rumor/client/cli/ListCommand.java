@@ -2,18 +2,16 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.TerminalText;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-public final class ListCommand implements Callable<Integer> {
+public final class ListCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Print all keys with their values, sorted by key.", "", "Exits with code 0 even if there are no keys.", ""
@@ -29,15 +27,14 @@ public final class ListCommand implements Callable<Integer> {
 
     private String prefix = "";
     private boolean json;
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public ListCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        CommandBuilder command = new CommandBuilder("list", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("list", this, DESCRIPTION)
                 .flag("--json", "Print JSON: one object per line.", on -> json = on)
                 .parameter(
                         PositionalParamSpec.builder()
@@ -45,7 +42,6 @@ public final class ListCommand implements Callable<Integer> {
                                 .paramLabel("PREFIX")
                                 .description("Print only keys that begin with this text, for example flags/."),
                         text -> prefix = text);
-        return node.addTo(command);
     }
 
     @Override

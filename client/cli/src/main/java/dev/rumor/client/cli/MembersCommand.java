@@ -9,9 +9,9 @@ import dev.rumor.client.MemberFault;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.json.DiagnosisJson;
@@ -21,11 +21,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class MembersCommand implements Callable<Integer> {
+public final class MembersCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "List the members of the cluster, as seen by one node.",
@@ -50,32 +47,28 @@ public final class MembersCommand implements Callable<Integer> {
         ""
     };
 
-    private CommandSpec spec;
     private boolean json;
     private boolean follows;
     private Optional<String> memberName = Optional.empty();
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public MembersCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        CommandBuilder command = new CommandBuilder("members", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("members", this, DESCRIPTION)
                 .parameter(
                         positional(0, "NAME", false, "Explain the state of this member."),
                         text -> memberName = Optional.ofNullable(text))
                 .flag("--follow", "Print the members, and then each change.", value -> follows = value)
                 .flag("--json", "Print JSON.", value -> json = value);
-        spec = node.addTo(command);
-        return spec;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         if (follows && memberName.isPresent()) {
-            throw new ParameterException(spec.commandLine(), "NAME and --follow cannot be combined");
+            throw usageError("NAME and --follow cannot be combined");
         } else if (follows) {
             new MemberFollower(json ? members() : printList(), node, json, stdio).run();
         } else {

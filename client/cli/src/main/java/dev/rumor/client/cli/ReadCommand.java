@@ -2,19 +2,17 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import java.util.Iterator;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-public final class ReadCommand implements Callable<Integer> {
+public final class ReadCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Print the records that a node has stored, one per line, ordered by time.",
@@ -35,17 +33,15 @@ public final class ReadCommand implements Callable<Integer> {
         ""
     };
 
-    private CommandSpec spec;
     private String after;
     private final ReaderOptions reader = new ReaderOptions();
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public ReadCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
+    @Override
+    protected CommandBuilder define() {
         CommandBuilder command = new CommandBuilder("read", this, DESCRIPTION)
                 .option(
                         OptionSpec.builder("--after", "--from")
@@ -55,8 +51,7 @@ public final class ReadCommand implements Callable<Integer> {
                                         + "available. " + CursorArgument.HELP),
                         CursorArgument::parse,
                         value -> after = value);
-        spec = node.addTo(reader.addTo(command));
-        return spec;
+        return reader.addTo(command);
     }
 
     @Override

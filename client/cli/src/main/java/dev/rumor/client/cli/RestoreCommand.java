@@ -4,11 +4,11 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.BackupSummary;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.KeyWording;
@@ -18,14 +18,12 @@ import dev.rumor.client.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 @NullMarked
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Restore a file of 'rumor backup': as a new cluster, or a prefix into a running one.",
@@ -55,24 +53,21 @@ public final class RestoreCommand implements Callable<Integer> {
     private boolean yes;
     private boolean json;
     private final MessageOption message = new MessageOption();
-    private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
-    private final Stdio stdio;
     private final BackupContent backups;
-    private final CommandSpec spec;
 
     private RestoreCommand(Stdio stdio, BackupContent backups) {
-        this.stdio = stdio;
+        super(stdio);
         this.backups = backups;
-        this.spec = node.addTo(message.addTo(options()));
     }
 
     public static CommandSpec spec(Stdio stdio, BackupContent backups) {
-        return new RestoreCommand(stdio, backups).spec;
+        return new RestoreCommand(stdio, backups).spec();
     }
 
-    private CommandBuilder options() {
-        return new CommandBuilder("restore", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        CommandBuilder command = new CommandBuilder("restore", this, DESCRIPTION)
                 .parameter(
                         positional(0, "FILE", true, "A file of 'rumor backup', or - for standard input."),
                         BackupText::parseFile,
@@ -100,12 +95,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 .flag("--yes", "With --prefix: do not ask for confirmation.", on -> yes = on)
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on);
-    }
-
-    private void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new ParameterException(spec.commandLine(), problem);
-        }
+        return message.addTo(command);
     }
 
     private boolean has(String option) {

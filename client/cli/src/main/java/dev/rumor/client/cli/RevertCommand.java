@@ -14,13 +14,13 @@ import dev.rumor.client.RevertReport;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
@@ -38,14 +38,11 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 @NullMarked
-final class RevertCommand implements Callable<Integer> {
+final class RevertCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Restore an earlier value of a key, or of all keys with a prefix.",
@@ -67,19 +64,18 @@ final class RevertCommand implements Callable<Integer> {
     private boolean skipUnknown;
     private boolean dryRun;
     private boolean json;
-    private final CommandBuilder command = new CommandBuilder("revert", this, DESCRIPTION);
     private final MessageOption message = new MessageOption();
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
-    private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
-    private final Stdio stdio;
 
     RevertCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
-        command.option(
+    @Override
+    protected CommandBuilder define() {
+        CommandBuilder command = new CommandBuilder("revert", this, DESCRIPTION)
+                .option(
                         named(
                                 "--to",
                                 "ID|TIME",
@@ -98,13 +94,13 @@ final class RevertCommand implements Callable<Integer> {
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(positional(0, "KEY", false, "An existing or deleted key."), text -> key = text);
-        return node.addTo(waitOptions.addTo(message.addTo(command)));
+        return waitOptions.addTo(message.addTo(command));
     }
 
     @Override
     public Integer call() {
         Revert revert = parse();
-        Wait wait = waitOptions.toWait(command.spec());
+        Wait wait = waitOptions.toWait(spec);
         HandledKeys handled = new HandledKeys(waitOptions, json, stdio);
         try (ReconnectingClient daemon = handled.connect(node)) {
             RumorClient client = daemon.current();
@@ -223,10 +219,9 @@ final class RevertCommand implements Callable<Integer> {
                 return RevertTarget.ofPrefix(prefix == null ? "" : prefix, all, target, now);
             }
         } catch (IllegalArgumentException invalid) {
-            throw new ParameterException(command.spec().commandLine(), invalid.getMessage());
+            throw usageError(invalid.getMessage());
         }
-        throw new ParameterException(
-                command.spec().commandLine(),
+        throw usageError(
                 key != null && skipUnknown
                         ? "--skip-unknown needs --prefix or --all instead of KEY"
                         : "revert needs either KEY, or --prefix and --to, or --all and --to");

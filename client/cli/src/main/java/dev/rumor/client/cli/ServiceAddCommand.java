@@ -46,7 +46,7 @@ final class ServiceAddCommand extends ServiceCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         CommandBuilder command = new CommandBuilder("add", this, DESCRIPTION)
                 .parameter(
                         positional(0, "NAME", true, "The name of the service."),

@@ -40,7 +40,7 @@ final class ServiceListCommand extends ServiceCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         return new CommandBuilder("list", this, DESCRIPTION)
                 .parameter(
                         positional(0, "NAME", false, "Only this service."),

@@ -31,7 +31,7 @@ final class ServiceMaintenanceCommand extends ServiceCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         return new CommandBuilder("maintenance", this, DESCRIPTION)
                 .parameter(positional(0, "ID", false, "The id of the instance."), text -> id = text)
                 .flag("--all", "The node itself, and so all its instances, instead of ID.", on -> all = on)

@@ -27,7 +27,7 @@ final class ServiceRemoveCommand extends ServiceCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         return new CommandBuilder("remove", this, DESCRIPTION)
                 .parameter(positional(0, "ID", true, "The id of the instance."), text -> id = text);
     }

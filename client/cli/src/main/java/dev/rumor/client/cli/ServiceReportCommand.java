@@ -31,7 +31,7 @@ final class ServiceReportCommand extends ServiceCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         return new CommandBuilder("report", this, DESCRIPTION)
                 .parameter(positional(0, "ID", false, "The id of an instance that has one check."), text -> id = text)
                 .option(named("--check", "CHECK", "The id of any TTL check, instead of ID."), text -> check = text)

@@ -30,7 +30,7 @@ final class ServiceSkipTurnsCommand extends ServiceCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         return new CommandBuilder("skip-turns", this, DESCRIPTION)
                 .parameter(
                         positional(0, "NAME", true, "The name of the service."),

@@ -7,11 +7,11 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
@@ -25,12 +25,9 @@ import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class SetCommand implements Callable<Integer> {
+public final class SetCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Set the value of a key on all nodes.",
@@ -47,7 +44,6 @@ public final class SetCommand implements Callable<Integer> {
         ""
     };
 
-    private CommandSpec spec;
     private String key;
     private String value;
     private File file;
@@ -59,14 +55,13 @@ public final class SetCommand implements Callable<Integer> {
     private boolean json;
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
     private final MessageOption message = new MessageOption();
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public SetCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
+    @Override
+    protected CommandBuilder define() {
         CommandBuilder command = new CommandBuilder("set", this, DESCRIPTION)
                 .option(named("--file", "FILE", "Use the content of this file."), File::new, path -> file = path)
                 .option(named("--batch", "FILE", "Set the keys in this file."), File::new, path -> batch = path)
@@ -103,8 +98,7 @@ public final class SetCommand implements Callable<Integer> {
                                 .paramLabel("VALUE")
                                 .description("Put -- before a value that starts with a dash."),
                         text -> value = text);
-        spec = node.addTo(waitOptions.addTo(message.addTo(command)));
-        return spec;
+        return waitOptions.addTo(message.addTo(command));
     }
 
     @Override
@@ -134,17 +128,16 @@ public final class SetCommand implements Callable<Integer> {
     private void checkUsage() {
         if (batch != null
                 && (key != null || file != null || whileUp || expected != null || ifAbsent || !ttl.isZero())) {
-            throw new ParameterException(
-                    spec.commandLine(), "--batch can be combined only with --message, --wait, --within and --json");
+            throw usageError("--batch can be combined only with --message, --wait, --within and --json");
         }
         if (batch == null && key == null) {
-            throw new ParameterException(spec.commandLine(), "set needs KEY");
+            throw usageError("set needs KEY");
         }
         if (value != null && file != null) {
-            throw new ParameterException(spec.commandLine(), "VALUE and --file cannot be combined");
+            throw usageError("VALUE and --file cannot be combined");
         }
         if (expected != null && ifAbsent) {
-            throw new ParameterException(spec.commandLine(), "--if-match and --if-absent cannot be combined");
+            throw usageError("--if-match and --if-absent cannot be combined");
         }
     }
 

@@ -12,11 +12,11 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ContinuedWait;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandlingPrinter;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
@@ -30,12 +30,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Show the state of a node, or which members have stored a record.",
@@ -70,16 +67,14 @@ public final class StatusCommand implements Callable<Integer> {
 
     private RecordId record;
     private boolean json;
-    private CommandSpec spec;
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.CONSUMERS);
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public StatusCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    CommandSpec spec() {
+    @Override
+    protected CommandBuilder define() {
         CommandBuilder command = new CommandBuilder("status", this, DESCRIPTION)
                 .parameter(
                         PositionalParamSpec.builder()
@@ -89,8 +84,7 @@ public final class StatusCommand implements Callable<Integer> {
                         RecordId::parse,
                         value -> record = value)
                 .flag("--json", "Print JSON.", value -> json = value);
-        spec = node.addTo(waitOptions.addHandledTo(command));
-        return spec;
+        return waitOptions.addHandledTo(command);
     }
 
     @Override
@@ -98,7 +92,7 @@ public final class StatusCommand implements Callable<Integer> {
         waitOptions.checkHandled(spec);
         Optional<Duration> within = waitOptions.handledWithin();
         if (within.isPresent() && record == null) {
-            throw new ParameterException(spec.commandLine(), "--wait needs the ID of a record");
+            throw usageError("--wait needs the ID of a record");
         }
         try (var daemon = new ReconnectingClient(node::connect, stdio::printError)) {
             RumorClient client = daemon.current();

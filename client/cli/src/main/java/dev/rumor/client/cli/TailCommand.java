@@ -2,10 +2,10 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.GracefulStop;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.watch.Handler;
 import dev.rumor.client.cli.watch.RecordHandler;
@@ -16,14 +16,11 @@ import dev.rumor.client.text.Quantity;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class TailCommand implements Callable<Integer> {
+public final class TailCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Print new records as they arrive, or run a command for each.",
@@ -51,13 +48,10 @@ public final class TailCommand implements Callable<Integer> {
 
     private static final int STOP_TIMEOUT_SECONDS = 1;
 
-    private CommandSpec spec;
     private boolean reportsContact;
     private final ReaderOptions reader = new ReaderOptions();
-    private final NodeOptions node = new NodeOptions();
     private final TailSource source = new TailSource(reader, node);
     private final HandlerOptions handlerOptions = new HandlerOptions();
-    private final Stdio stdio;
     private final RecordPrinter printer;
     private final CountDownLatch finished = new CountDownLatch(1);
 
@@ -65,19 +59,19 @@ public final class TailCommand implements Callable<Integer> {
     private RecordHandler handler;
 
     public TailCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
         this.printer = new RecordPrinter(reader, stdio);
     }
 
-    CommandSpec spec() {
+    @Override
+    protected CommandBuilder define() {
         CommandBuilder command = reader.addTo(source.addTo(new CommandBuilder("tail", this, DESCRIPTION)))
                 .flag(
                         "--contact",
                         "Report when the node is out of contact with its cluster, and when it is back: on standard "
                                 + "error, or with --json as an object with the keys contact and out_of_contact_ms.",
                         value -> reportsContact = value);
-        spec = node.addTo(handlerOptions.addTo(command));
-        return spec;
+        return handlerOptions.addTo(command);
     }
 
     @Override
@@ -105,9 +99,9 @@ public final class TailCommand implements Callable<Integer> {
     private Optional<Handler> chooseHandler() {
         Optional<Handler> chosen = handlerOptions.toHandler(node, spec);
         if (chosen.isPresent() && reader.printsJson()) {
-            throw new ParameterException(spec.commandLine(), "--json cannot be combined with --exec");
+            throw usageError("--json cannot be combined with --exec");
         } else if (handlerOptions.replies() && !source.isNamed()) {
-            throw new ParameterException(spec.commandLine(), "--reply needs --consumer");
+            throw usageError("--reply needs --consumer");
         }
         chosen.ifPresent(any -> ShellCommand.requireShell());
         return chosen;

@@ -6,11 +6,11 @@ import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.Hangup;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.DirectoryKeys;
@@ -24,18 +24,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
 @NullMarked
-public final class ApplyCommand implements Callable<Integer> {
+public final class ApplyCommand extends ClientCommand {
     private static final String[] DESCRIPTION = {
         "Keep the files of programs current, from keys, services and templates.",
         "",
@@ -59,10 +57,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private final OptionSpec with = CommandBuilder.repeatable(
             "--with", "PREFIX=DIR", "With --dry-run: use this directory instead of the keys of the prefix.");
-    private final NodeOptions node = new NodeOptions();
     private final ProgramLocks locks = new ProgramLocks();
-    private final Stdio stdio;
-    private final CommandSpec spec;
     private Path path = Path.of("");
     private String member = "";
     private boolean once;
@@ -72,8 +67,12 @@ public final class ApplyCommand implements Callable<Integer> {
     private boolean withholdsSecrets;
 
     public ApplyCommand(Stdio stdio) {
-        this.stdio = stdio;
-        spec = node.addTo(new CommandBuilder("apply", this, DESCRIPTION)
+        super(stdio);
+    }
+
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("apply", this, DESCRIPTION)
                 .flag("--once", "Apply the current state, and exit.", on -> once = on)
                 .flag(
                         "--before-start",
@@ -102,11 +101,7 @@ public final class ApplyCommand implements Callable<Integer> {
                                 .paramLabel("FILE|DIR")
                                 .description("A job, or a directory of jobs."),
                         UserText::path,
-                        value -> path = value));
-    }
-
-    public CommandSpec spec() {
-        return spec;
+                        value -> path = value);
     }
 
     @Override
@@ -269,6 +264,6 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     private ParameterException usage(String problem) {
-        return new ParameterException(spec.commandLine(), problem);
+        return usageError(problem);
     }
 }

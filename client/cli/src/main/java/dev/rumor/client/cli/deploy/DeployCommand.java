@@ -31,7 +31,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 
 @NullMarked
 public final class DeployCommand extends RolloutCommand {
@@ -72,7 +71,7 @@ public final class DeployCommand extends RolloutCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         CommandBuilder command = source.addTo(new CommandBuilder("deploy", this, DESCRIPTION))
                 .flag(
                         "--dry-run",
@@ -153,10 +152,8 @@ public final class DeployCommand extends RolloutCommand {
     private int stageNumber(String text) {
         int number = text.strip().matches("[0-9]{1,6}") ? Integer.parseInt(text.strip()) : 0;
         if (number < 1 || number > stages.count()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--approve-after must be the number of a stage, from 1 to " + stages.count() + ", not '" + text
-                            + "'");
+            throw usageError("--approve-after must be the number of a stage, from 1 to " + stages.count() + ", not '"
+                    + text + "'");
         }
         return number;
     }

@@ -4,12 +4,12 @@ import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CommandGroup;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.HideOption;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -25,12 +24,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /// The common part of `rumor deploy` and the subcommands of `rumor rollout`.
 @NullMarked
-public abstract class RolloutCommand implements Callable<Integer> {
+public abstract class RolloutCommand extends ClientCommand {
 
-    final Stdio stdio;
-    final NodeOptions node = new NodeOptions();
     final HideOption hide = new HideOption();
-    CommandSpec spec = CommandSpec.create();
     boolean json;
 
     /// A subclass adds the options if it changes stable values.
@@ -39,7 +35,7 @@ public abstract class RolloutCommand implements Callable<Integer> {
     private int exitCode = ExitCode.DONE.number();
 
     RolloutCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
     public static CommandSpec spec(Stdio stdio) {
@@ -54,13 +50,13 @@ public abstract class RolloutCommand implements Callable<Integer> {
                 "Change keys in stages, and stop if a host fails.");
     }
 
-    public CommandSpec spec() {
-        spec = node.addTo(define().option(hide.spec()).flag("--json", "Print JSON.", on -> json = on));
-        return spec;
+    @Override
+    protected CommandBuilder define() {
+        return defineOwn().option(hide.spec()).flag("--json", "Print JSON.", on -> json = on);
     }
 
     /// Defines the command with its own options.
-    abstract CommandBuilder define();
+    abstract CommandBuilder defineOwn();
 
     abstract void run() throws IOException;
 

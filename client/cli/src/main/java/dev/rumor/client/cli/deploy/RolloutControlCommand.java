@@ -48,7 +48,7 @@ final class RolloutControlCommand extends RolloutCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         CommandBuilder command = new CommandBuilder(action.name().toLowerCase(Locale.ROOT), this, action.description)
                 .parameter(positional(0, "ID", true, "See 'rumor rollout list'."), text -> id = text);
         return switch (action) {

@@ -19,7 +19,7 @@ final class RolloutListCommand extends RolloutCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         return new CommandBuilder("list", this, "List the open and the recent rollouts, the newest first.");
     }
 

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParameterException;
 
 @NullMarked
 final class RolloutStartCommand extends RolloutCommand {
@@ -48,7 +47,7 @@ final class RolloutStartCommand extends RolloutCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         return stages.addTo(new CommandBuilder("start", this, DESCRIPTION))
                 .option(named("--file", "FILE", "Use the content of this file."), File::new, path -> file = path)
                 .option(
@@ -80,20 +79,19 @@ final class RolloutStartCommand extends RolloutCommand {
 
     private List<KeyChange> changes() throws IOException {
         if (batch != null && (key != null || file != null)) {
-            throw new ParameterException(spec.commandLine(), "--batch cannot be combined with KEY and --file");
+            throw usageError("--batch cannot be combined with KEY and --file");
         } else if (batch != null) {
             return KeyLines.readAll(batch).stream()
                     .map(RolloutStartCommand::change)
                     .toList();
         } else if (key == null) {
-            throw new ParameterException(spec.commandLine(), "start needs KEY or --batch");
+            throw usageError("start needs KEY or --batch");
         } else if (value != null && file != null) {
-            throw new ParameterException(spec.commandLine(), "VALUE and --file cannot be combined");
+            throw usageError("VALUE and --file cannot be combined");
         }
         byte[] content = ValueArgument.read(value, file, stdio);
         if (content.length == 0 && value == null && file == null) {
-            throw new ParameterException(
-                    spec.commandLine(), "VALUE is missing and standard input is empty; pass '' for an empty value");
+            throw usageError("VALUE is missing and standard input is empty; pass '' for an empty value");
         }
         return List.of(KeyChange.set(key, content));
     }

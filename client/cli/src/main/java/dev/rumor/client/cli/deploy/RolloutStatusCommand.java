@@ -30,7 +30,7 @@ final class RolloutStatusCommand extends RolloutCommand {
     }
 
     @Override
-    CommandBuilder define() {
+    CommandBuilder defineOwn() {
         return new CommandBuilder("status", this, "Show a rollout with its stages and hosts.")
                 .flag(
                         "--follow",

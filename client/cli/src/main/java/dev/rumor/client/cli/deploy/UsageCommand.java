@@ -4,21 +4,18 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.json.UsageJson;
 import dev.rumor.client.text.TerminalText;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 @NullMarked
-public final class UsageCommand implements Callable<Integer> {
+public final class UsageCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Show the clients that use a key or a prefix, on all hosts.",
@@ -31,9 +28,6 @@ public final class UsageCommand implements Callable<Integer> {
         ""
     };
 
-    private final Stdio stdio;
-    private final NodeOptions node = new NodeOptions();
-    private CommandSpec spec = CommandSpec.create();
     private @Nullable String key;
     private @Nullable String prefix;
     private @Nullable String forgotten;
@@ -41,29 +35,29 @@ public final class UsageCommand implements Callable<Integer> {
     private boolean json;
 
     public UsageCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    public CommandSpec spec() {
-        spec = node.addTo(new CommandBuilder("usage", this, DESCRIPTION)
+    @Override
+    protected CommandBuilder define() {
+        return new CommandBuilder("usage", this, DESCRIPTION)
                 .option(named("--prefix", "PREFIX", "All keys that begin with this text."), text -> prefix = text)
                 .option(
                         named("--forget", "CLIENT", "Forget these reads of a client. Needs the right set."),
                         text -> forgotten = text)
                 .option(named("--host", "NAME", "With --forget: only on this member."), text -> host = text)
                 .flag("--json", "Print JSON.", on -> json = on)
-                .parameter(positional(0, "KEY", false, "A key, or a prefix that ends with /."), text -> key = text));
-        return spec;
+                .parameter(positional(0, "KEY", false, "A key, or a prefix that ends with /."), text -> key = text);
     }
 
     @Override
     public Integer call() {
         String asked = key == null ? prefix : key;
         if (asked == null || key != null && prefix != null) {
-            throw new ParameterException(spec.commandLine(), "usage needs either KEY or --prefix");
+            throw usageError("usage needs either KEY or --prefix");
         }
         if (host != null && (forgotten == null || host.isEmpty())) {
-            throw new ParameterException(spec.commandLine(), "--host needs --forget and the name of a member");
+            throw usageError("--host needs --forget and the name of a member");
         }
         boolean isPrefix = prefix != null || asked.endsWith("/");
         try (RumorClient client = node.connect()) {

@@ -8,25 +8,22 @@ import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.WatchReporter;
+import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.Hangup;
-import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.state.KeyStateReader;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.TerminalText;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 
-public final class WatchCommand implements Callable<Integer> {
+public final class WatchCommand extends ClientCommand {
 
     private static final String[] DESCRIPTION = {
         "Print the current values of all keys with a prefix, and then each change.",
@@ -54,18 +51,16 @@ public final class WatchCommand implements Callable<Integer> {
     private String from;
     private boolean json;
     private boolean suffixes;
-    private CommandSpec spec;
     private volatile Consumer<ConnectOptions> reconnect = options -> {};
     private final ServiceWatchOptions service = new ServiceWatchOptions();
     private final ApplyOptions apply = new ApplyOptions();
-    private final NodeOptions node = new NodeOptions();
-    private final Stdio stdio;
 
     public WatchCommand(Stdio stdio) {
-        this.stdio = stdio;
+        super(stdio);
     }
 
-    public CommandSpec spec() {
+    @Override
+    protected CommandBuilder define() {
         CommandBuilder command = new CommandBuilder("watch", this, DESCRIPTION)
                 .option(
                         OptionSpec.builder("--from")
@@ -82,8 +77,7 @@ public final class WatchCommand implements Callable<Integer> {
                                 .paramLabel("PREFIX")
                                 .description("Watch only keys that begin with this text, for example flags/."),
                         text -> prefix = text);
-        spec = node.addTo(apply.addTo(service.addTo(command)));
-        return spec;
+        return apply.addTo(service.addTo(command));
     }
 
     @Override
@@ -91,7 +85,7 @@ public final class WatchCommand implements Callable<Integer> {
         service.check(!prefix.isEmpty() || !from.isEmpty(), json, spec);
         apply.check(service.areUsed() ? service.prefix() : prefix, json || !from.isEmpty(), spec);
         if (service.areUsed() && apply.sharesOutput()) {
-            throw new ParameterException(spec.commandLine(), "--share-output cannot be combined with --service");
+            throw usageError("--share-output cannot be combined with --service");
         }
         Hangup.handle(this::reload);
         if (service.areUsed()) {
