@@ -5,6 +5,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.text.JsonObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// An error response. The message states the problem and, if there is one, the limit.
@@ -35,13 +36,24 @@ public final class HttpError extends RuntimeException {
         return new HttpError(ErrorCode.INVALID, message);
     }
 
+    /// @param refused completes "this node refuses"
+    public static void requireWritable(boolean isReadOnly, String refused) {
+        if (isReadOnly) {
+            throw new HttpError(ErrorCode.DENIED, "this node refuses " + refused + " over HTTP (--http-read-only)");
+        }
+    }
+
     /// Refuses the request with the message of an [IllegalArgumentException] of the parser.
     public static <T> T parse(Supplier<T> parser) {
         try {
             return parser.get();
         } catch (IllegalArgumentException invalid) {
-            throw invalid(invalid.getMessage());
+            throw invalid(String.valueOf(invalid.getMessage()));
         }
+    }
+
+    public static <I, T> T parse(Function<I, T> parser, I input) {
+        return parse(() -> parser.apply(input));
     }
 
     static HttpError of(NodeException failure) {

@@ -1,7 +1,6 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.NewRecord;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.json.JsonFormat;
@@ -69,8 +68,7 @@ final class BroadcastEndpoint {
                 return response(result.reached(), result.first(), complete.apply(json, result.count()));
             });
         }
-        Duration within = HttpError.parse(
-                () -> request.parameter("within").map(Quantity::parseTimeout).orElse(DEFAULT_TIMEOUT));
+        Duration within = within(request);
         checkWritable();
         return batch -> {
             int count = batch.size(); // the wait must not keep the payloads in memory
@@ -102,24 +100,21 @@ final class BroadcastEndpoint {
                     "wait=handled applies only to broadcasts: use local, majority, all or a number of members; to wait"
                             + " for the programs that use a key, pass the id of the write to GET /v1/handling");
         }
-        Optional<String> timeout = request.parameter("within");
-        try {
-            Wait wait = Wait.parse(
-                    request.parameter("wait").orElse("local"),
-                    timeout.map(Quantity::parseTimeout).orElse(DEFAULT_TIMEOUT));
-            if (timeout.isPresent() && wait.isLocal()) {
-                throw HttpError.invalid("the parameter 'within' needs 'wait' with a number, majority or all");
-            }
-            return wait;
-        } catch (IllegalArgumentException invalid) {
-            throw HttpError.invalid(invalid.getMessage());
+        Duration within = within(request);
+        Wait wait = HttpError.parse(() -> Wait.parse(request.parameter("wait").orElse("local"), within));
+        if (request.parameter("within").isPresent() && wait.isLocal()) {
+            throw HttpError.invalid("the parameter 'within' needs 'wait' with a number, majority or all");
         }
+        return wait;
+    }
+
+    private static Duration within(ApiRequest request) {
+        return HttpError.parse(
+                () -> request.parameter("within").map(Quantity::parseTimeout).orElse(DEFAULT_TIMEOUT));
     }
 
     private void checkWritable() {
-        if (readOnly) {
-            throw new HttpError(ErrorCode.DENIED, "this node refuses broadcasts over HTTP (--http-read-only)");
-        }
+        HttpError.requireWritable(readOnly, "broadcasts");
     }
 
     /// Returns 201 if the wait has succeeded, otherwise 202. This node has stored the record in both cases.

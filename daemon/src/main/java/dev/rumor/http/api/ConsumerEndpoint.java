@@ -73,10 +73,7 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
     }
 
     private String nameToChange(ApiRequest request, UnaryOperator<String> check) {
-        if (isReadOnly) {
-            throw new HttpError(
-                    ErrorCode.DENIED, "this node refuses to run or remove consumers over HTTP (--http-read-only)");
-        }
+        HttpError.requireWritable(isReadOnly, "to run or remove consumers");
         return HttpError.parse(() -> check.apply(request.pathParameters().getFirst()));
     }
 

@@ -78,7 +78,7 @@ final class HistoryEndpoint {
     private ApiResponse read(ApiRequest request, HistoryQuery keys) {
         int limit = request.parameter("limit").map(HistoryEndpoint::parseLimit).orElse(keys.limit());
         HistoryQuery query = keys.limit(limit).page(request.parameter("page").orElse(""));
-        HistoryFilter filter = RegistrationEndpoint.valid(HistoryEndpoint::parseFilter, request);
+        HistoryFilter filter = HttpError.parse(HistoryEndpoint::parseFilter, request);
         return reads.run(
                 request,
                 () -> ApiResponse.after(sessions.of(request).history().read(query, filter, ""), HistoryEndpoint::page));
@@ -110,7 +110,7 @@ final class HistoryEndpoint {
     }
 
     private ApiResponse revert(ApiRequest request) {
-        Revert revert = RegistrationEndpoint.valid(HistoryEndpoint::parseRevert, request)
+        Revert revert = HttpError.parse(HistoryEndpoint::parseRevert, request)
                 .plan(request.parameter("plan").orElse(""));
         Wait wait = BroadcastEndpoint.parseWait(request);
         History history = sessions.of(request).history();

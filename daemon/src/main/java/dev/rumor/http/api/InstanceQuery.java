@@ -16,15 +16,12 @@ import org.jspecify.annotations.NullMarked;
 record InstanceQuery(String service, Optional<String> tag, boolean isHealthyOnly) {
 
     static InstanceQuery of(ApiRequest request) {
-        String healthy = request.parameter("healthy").orElse("false");
-        if (!List.of("", "true", "false").contains(healthy)) {
-            throw HttpError.invalid("the parameter 'healthy' must be true or false");
-        }
+        boolean isHealthyOnly = KeyEndpoint.flag(request, "healthy");
         String service = request.pathParameters().isEmpty()
                 ? ""
-                : RegistrationEndpoint.valid(
+                : HttpError.parse(
                         ServiceLimits::serviceName, request.pathParameters().getFirst());
-        return new InstanceQuery(service, request.parameter("tag"), !healthy.equals("false"));
+        return new InstanceQuery(service, request.parameter("tag"), isHealthyOnly);
     }
 
     List<ServiceInstance> select(Catalog catalog) {

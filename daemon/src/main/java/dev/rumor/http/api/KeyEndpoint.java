@@ -113,7 +113,9 @@ final class KeyEndpoint {
 
     /// The body is the value. Its content type is ignored.
     ApiResponse set(ApiRequest request) {
-        Duration ttl = request.parameter("ttl").map(KeyEndpoint::parseTtl).orElse(Duration.ZERO);
+        Duration ttl = request.parameter("ttl")
+                .map(text -> HttpError.parse(Quantity::parseTtl, text))
+                .orElse(Duration.ZERO);
         boolean whileUp = flag(request, "while_up");
         return write(
                 request, KeyChange.set(key(request), request.body()).ttl(ttl).whileUp(whileUp));
@@ -124,14 +126,6 @@ final class KeyEndpoint {
             return KeyAttributes.NONE.withFlags(Long.parseUnsignedLong(text));
         } catch (NumberFormatException invalid) {
             throw HttpError.invalid("the parameter 'flags' must be a number from 0 to " + Long.toUnsignedString(-1));
-        }
-    }
-
-    private static Duration parseTtl(String text) {
-        try {
-            return Quantity.parseTtl(text);
-        } catch (IllegalArgumentException invalid) {
-            throw HttpError.invalid(invalid.getMessage());
         }
     }
 
@@ -148,9 +142,7 @@ final class KeyEndpoint {
     }
 
     static void checkWritable(boolean readOnly) {
-        if (readOnly) {
-            throw new HttpError(ErrorCode.DENIED, "this node refuses changes of keys over HTTP (--http-read-only)");
-        }
+        HttpError.requireWritable(readOnly, "changes of keys");
     }
 
     private ApiResponse write(ApiRequest request, KeyChange change) {

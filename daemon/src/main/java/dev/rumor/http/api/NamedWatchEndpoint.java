@@ -59,10 +59,7 @@ final class NamedWatchEndpoint {
     }
 
     private WatchKey key(ApiRequest request, long process) {
-        if (isReadOnly) {
-            throw new HttpError(
-                    ErrorCode.DENIED, "this node refuses to run watches with a name over HTTP (--http-read-only)");
-        }
+        HttpError.requireWritable(isReadOnly, "to run watches with a name");
         return new WatchKey(
                 request.client().rights().name(), request.pathParameters().getFirst(), process);
     }

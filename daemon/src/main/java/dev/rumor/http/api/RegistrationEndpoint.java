@@ -10,7 +10,6 @@ import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// Changes the instances and checks of this member.
@@ -20,7 +19,7 @@ record RegistrationEndpoint(Sessions sessions, DefinitionReader reader, boolean 
     static final int MAX_BODY_BYTES = 256 << 10;
 
     ApiResponse register(ApiRequest request) {
-        return done(services(request).register(valid(reader.service(), request.body())));
+        return done(services(request).register(HttpError.parse(reader.service(), request.body())));
     }
 
     ApiResponse deregister(ApiRequest request) {
@@ -28,7 +27,7 @@ record RegistrationEndpoint(Sessions sessions, DefinitionReader reader, boolean 
     }
 
     ApiResponse addCheck(ApiRequest request) {
-        return done(services(request).addCheck(valid(reader.check(), request.body())));
+        return done(services(request).addCheck(HttpError.parse(reader.check(), request.body())));
     }
 
     ApiResponse removeCheck(ApiRequest request) {
@@ -38,12 +37,13 @@ record RegistrationEndpoint(Sessions sessions, DefinitionReader reader, boolean 
     ApiResponse updateCheck(ApiRequest request) {
         Services services = services(request);
         CheckStatus status =
-                valid(CheckStatus::parse, request.parameter("status").orElse(""));
+                HttpError.parse(CheckStatus::parse, request.parameter("status").orElse(""));
         return done(services.updateCheck(id(request), status, text(request)));
     }
 
     ApiResponse startMaintenance(ApiRequest request) {
-        return done(services(request).maintenance(id(request), true, valid(ServiceLimits::notes, text(request))));
+        return done(
+                services(request).maintenance(id(request), true, HttpError.parse(ServiceLimits::notes, text(request))));
     }
 
     ApiResponse endMaintenance(ApiRequest request) {
@@ -51,9 +51,7 @@ record RegistrationEndpoint(Sessions sessions, DefinitionReader reader, boolean 
     }
 
     private Services services(ApiRequest request) {
-        if (isReadOnly) {
-            throw new HttpError(ErrorCode.DENIED, "this node refuses changes of services over HTTP (--http-read-only)");
-        }
+        HttpError.requireWritable(isReadOnly, "changes of services");
         return sessions.of(request).services();
     }
 
@@ -67,14 +65,6 @@ record RegistrationEndpoint(Sessions sessions, DefinitionReader reader, boolean 
 
     private static String text(ApiRequest request) {
         return new String(request.body(), StandardCharsets.UTF_8);
-    }
-
-    static <I, T> T valid(Function<I, T> parser, I input) {
-        try {
-            return parser.apply(input);
-        } catch (IllegalArgumentException invalid) {
-            throw HttpError.invalid(String.valueOf(invalid.getMessage()));
-        }
     }
 
     private static ApiResponse done(CompletableFuture<Void> change) {

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.DeployResult;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.json.RolloutJson;
@@ -38,7 +37,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
 
     ApiResponse start(ApiRequest request) {
         Rollouts rollouts = writable(request);
-        RolloutPlan plan = RegistrationEndpoint.valid(reader.rollout(), request.body());
+        RolloutPlan plan = HttpError.parse(reader.rollout(), request.body());
         HiddenValues hidden = hidden(request);
         return ApiResponse.after(
                 filterFailure(hidden, rollouts.start(plan, author(request))),
@@ -51,7 +50,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         HiddenValues hidden = hidden(request);
         // A plan can have several megabytes.
         return ApiResponse.after(
-                Worker.RESPONSES.run(() -> RegistrationEndpoint.valid(reader.deployment(), request.body())),
+                Worker.RESPONSES.run(() -> HttpError.parse(reader.deployment(), request.body())),
                 plan -> ApiResponse.after(
                         filterFailure(
                                 hidden,
@@ -96,8 +95,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         Rollouts rollouts = sessions.of(request).rollouts();
         boolean hasValues = KeyEndpoint.flag(request, "values");
         HiddenValues hidden = hidden(request);
-        Optional<Duration> wait =
-                request.parameter("wait").map(text -> RegistrationEndpoint.valid(Quantity::parseTimeout, text));
+        Optional<Duration> wait = request.parameter("wait").map(text -> HttpError.parse(Quantity::parseTimeout, text));
         Supplier<ApiResponse> answer = () -> ApiResponse.after(
                 rollouts.status(id(request)),
                 report -> hasValues
@@ -163,7 +161,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
 
     private static HiddenValues hidden(ApiRequest request) {
         return request.parameter("hide_values")
-                .map(text -> new HiddenValues(RegistrationEndpoint.valid(KeyPattern::split, text)))
+                .map(text -> new HiddenValues(HttpError.parse(KeyPattern::split, text)))
                 .orElse(HiddenValues.NONE);
     }
 
@@ -184,9 +182,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
     }
 
     private Rollouts writable(ApiRequest request) {
-        if (isReadOnly) {
-            throw new HttpError(ErrorCode.DENIED, "this node refuses changes of rollouts over HTTP (--http-read-only)");
-        }
+        HttpError.requireWritable(isReadOnly, "changes of rollouts");
         return sessions.of(request).rollouts();
     }
 

@@ -69,9 +69,7 @@ record SchemaEndpoint(Sessions sessions, boolean isReadOnly) {
     }
 
     private Schemas writable(ApiRequest request) {
-        if (isReadOnly) {
-            throw new HttpError(ErrorCode.DENIED, "this node refuses changes of rules over HTTP (--http-read-only)");
-        }
+        HttpError.requireWritable(isReadOnly, "changes of rules");
         return sessions.of(request).schemas();
     }
 }

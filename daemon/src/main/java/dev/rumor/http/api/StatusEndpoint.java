@@ -90,10 +90,6 @@ final class StatusEndpoint {
 
     /// The id in the path of the request.
     static RecordId recordId(ApiRequest request) {
-        try {
-            return RecordId.parse(String.join("/", request.pathParameters()));
-        } catch (IllegalArgumentException invalid) {
-            throw HttpError.invalid(invalid.getMessage());
-        }
+        return HttpError.parse(RecordId::parse, String.join("/", request.pathParameters()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.json.UsageJson;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
@@ -44,9 +43,7 @@ record UsageEndpoint(Sessions sessions, boolean isReadOnly) {
     }
 
     private ApiResponse forget(ApiRequest request, String key, boolean isPrefix) {
-        if (isReadOnly) {
-            throw new HttpError(ErrorCode.DENIED, "this node refuses to forget readers over HTTP (--http-read-only)");
-        }
+        HttpError.requireWritable(isReadOnly, "to forget readers");
         String client =
                 request.parameter("client").orElseThrow(() -> HttpError.invalid("the parameter 'client' is missing"));
         String host = request.parameter("host").orElse("");

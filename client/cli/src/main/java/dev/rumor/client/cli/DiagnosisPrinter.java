@@ -59,7 +59,7 @@ final class DiagnosisPrinter {
             table.row("remains absent for", Quantity.format(diagnosis.heldAbsent()));
         }
         if (diagnosis.observers().isEmpty()) {
-            table.row("observers", "none (needs another reachable member and cluster version 0.4)");
+            table.row("observers", "none (needs another reachable member)");
         }
         return table;
     }

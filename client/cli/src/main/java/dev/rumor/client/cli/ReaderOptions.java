@@ -46,7 +46,7 @@ final class ReaderOptions {
         return Long.valueOf(text);
     }
 
-    /// One topic that is no pattern is literal, which all releases of the daemon support.
+    /// One topic that is no pattern is literal.
     Request toRequest(String cursor, CommandSpec spec, Stdio stdio) {
         List<String> all = CommandBuilder.values(topics);
         if (all.size() != 1 || all.get(0).matches("[^*]*\\*")) {

@@ -78,7 +78,7 @@ public final class SetCommand extends ClientCommand {
                         named(
                                 "--if-match",
                                 "ID",
-                                "Set the key only if its current value has this id. Otherwise, exit with " + "code 6."),
+                                "Set the key only if its current value has this id. Otherwise, exit with code 6."),
                         RecordId::parse,
                         id -> expected = id)
                 .flag(

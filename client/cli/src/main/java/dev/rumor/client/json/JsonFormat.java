@@ -102,10 +102,6 @@ public final class JsonFormat {
         return acknowledgement(result.acknowledgement(), 0, waited).put("remains_in", result.remainsIn());
     }
 
-    public static String members(List<Member> members, Versions versions) {
-        return members(members, versions, List.of(), List.of());
-    }
-
     /// @param catalog has the tags of the members; empty if they are unknown
     public static String members(
             List<Member> members, Versions versions, List<CatalogMember> catalog, List<MemberFault> faults) {
