@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 import static dev.rumor.client.cli.common.ReconnectingClient.RESTART_TIME;
 
 import dev.rumor.client.Acknowledgement;
@@ -27,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 public final class BroadcastCommand extends ClientCommand {
 
@@ -91,10 +91,11 @@ public final class BroadcastCommand extends ClientCommand {
                 .flag("--json", "Print JSON.", value -> json = value)
                 .flag("--quiet", "Do not print record ids.", value -> quiet = value)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("TEXT")
-                                .description("The text of the record. Put -- before a text that starts with a dash."),
+                        positional(
+                                0,
+                                "TEXT",
+                                false,
+                                "The text of the record. Put -- before a text that starts with a dash."),
                         value -> text = value);
     }
 

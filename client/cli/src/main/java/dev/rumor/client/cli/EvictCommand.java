@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 public final class EvictCommand extends ClientCommand {
 
@@ -64,12 +64,7 @@ public final class EvictCommand extends ClientCommand {
     @Override
     protected CommandBuilder define() {
         return new CommandBuilder("evict", this, DESCRIPTION)
-                .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("NAME")
-                                .description("Name of the member."),
-                        value -> name = value)
+                .parameter(positional(0, "NAME", false, "Name of the member."), value -> name = value)
                 .option(
                         named(
                                 "--absent-for",

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
@@ -13,7 +14,6 @@ import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 public final class ExportCommand extends ClientCommand {
 
@@ -38,10 +38,7 @@ public final class ExportCommand extends ClientCommand {
         return new CommandBuilder("export", this, DESCRIPTION)
                 .option(named("--prefix", "PREFIX", "The same as the argument."), text -> prefixOption = text)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("PREFIX")
-                                .description("Export only keys that begin with this text."),
+                        positional(0, "PREFIX", false, "Export only keys that begin with this text."),
                         text -> prefix = text);
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -20,7 +21,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
 /// The files in `deploy` run this command before each start. The container image has no shell that could do this.
@@ -50,11 +50,7 @@ final class InitCommand implements Callable<Integer> {
     CommandSpec spec() {
         spec = new CommandBuilder("init", this, DESCRIPTION)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .paramLabel("DIR")
-                                .arity("1")
-                                .required(true)
-                                .description("The directory for both files."),
+                        positional(0, "DIR", true, "The directory for both files."),
                         UserText::path,
                         value -> directory = value)
                 .option(

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
+
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.ClientCommand;
@@ -9,7 +11,6 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.TerminalText;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 public final class ListCommand extends ClientCommand {
 
@@ -37,10 +38,8 @@ public final class ListCommand extends ClientCommand {
         return new CommandBuilder("list", this, DESCRIPTION)
                 .flag("--json", "Print JSON: one object per line.", on -> json = on)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("PREFIX")
-                                .description("Print only keys that begin with this text, for example flags/."),
+                        positional(
+                                0, "PREFIX", false, "Print only keys that begin with this text, for example flags/."),
                         text -> prefix = text);
     }
 

@@ -112,7 +112,7 @@ final class RevertCommand extends ClientCommand {
             }
             RevertPlan plan = planned.plan();
             if (plan.changes() == 0 && target == null && !followsDeletion(client, revert.key())) {
-                // A node before 0.5 does not look behind an identical write.
+                // The node takes this for the retry of a revert, but the previous write was no deletion.
                 throw RumorException.failed("the previous write of '" + revert.key()
                         + "' has the same value; pass an id from 'rumor history' to --to");
             }

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
@@ -25,7 +26,6 @@ import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 public final class SetCommand extends ClientCommand {
 
@@ -87,16 +87,9 @@ public final class SetCommand extends ClientCommand {
                         on -> ifAbsent = on)
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("KEY")
-                                .description("1 to 512 bytes, for example flags/checkout."),
-                        text -> key = text)
+                        positional(0, "KEY", false, "1 to 512 bytes, for example flags/checkout."), text -> key = text)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("VALUE")
-                                .description("Put -- before a value that starts with a dash."),
+                        positional(1, "VALUE", false, "Put -- before a value that starts with a dash."),
                         text -> value = text);
         return waitOptions.addTo(message.addTo(command));
     }

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 import static dev.rumor.client.internal.Results.RESULTS;
 
 import dev.rumor.client.ConsumerResult;
@@ -30,7 +31,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 public final class StatusCommand extends ClientCommand {
 
@@ -77,10 +77,7 @@ public final class StatusCommand extends ClientCommand {
     protected CommandBuilder define() {
         CommandBuilder command = new CommandBuilder("status", this, DESCRIPTION)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("ID")
-                                .description("Id of a record, for example web-1~0k3f9x/e3k9x0a1b2c4."),
+                        positional(0, "ID", false, "Id of a record, for example web-1~0k3f9x/e3k9x0a1b2c4."),
                         RecordId::parse,
                         value -> record = value)
                 .flag("--json", "Print JSON.", value -> json = value);

@@ -1,6 +1,7 @@
 package dev.rumor.client.jobs;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.LocalHost;
@@ -29,8 +30,6 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 
 @NullMarked
 public final class ApplyCommand extends ClientCommand {
@@ -95,11 +94,7 @@ public final class ApplyCommand extends ClientCommand {
                         named("--as", "MEMBER", "With --dry-run: use the name and the tags of this member."),
                         text -> member = text)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("1")
-                                .required(true)
-                                .paramLabel("FILE|DIR")
-                                .description("A job, or a directory of jobs."),
+                        positional(0, "FILE|DIR", true, "A job, or a directory of jobs."),
                         UserText::path,
                         value -> path = value);
     }
@@ -151,15 +146,15 @@ public final class ApplyCommand extends ClientCommand {
 
     private void checkOptions() {
         if (!dryRun && (!member.isEmpty() || !CommandBuilder.values(with).isEmpty())) {
-            throw usage("--with and --as need --dry-run");
+            throw usageError("--with and --as need --dry-run");
         } else if (!dryRun && withholdsSecrets) {
-            throw usage("--withhold-secrets needs --dry-run");
+            throw usageError("--withhold-secrets needs --dry-run");
         } else if (beforeStart && (once || dryRun)) {
-            throw usage("--before-start cannot be combined with --once or --dry-run");
+            throw usageError("--before-start cannot be combined with --once or --dry-run");
         } else if (isTemporary && (once || dryRun || beforeStart)) {
-            throw usage("--temporary cannot be combined with --once, --before-start or --dry-run");
+            throw usageError("--temporary cannot be combined with --once, --before-start or --dry-run");
         } else if (!dryRun && node.namesSeveral()) {
-            throw usage("a job has the name and the tags of its daemon, so name only one node");
+            throw usageError("a job has the name and the tags of its daemon, so name only one node");
         }
     }
 
@@ -221,14 +216,14 @@ public final class ApplyCommand extends ClientCommand {
         for (String text : CommandBuilder.values(with)) {
             int end = text.indexOf("/=") + 1;
             if (end == 0 || end + 1 == text.length()) {
-                throw usage("--with must be PREFIX=DIR, as in web/=config, not '" + text + "'");
+                throw usageError("--with must be PREFIX=DIR, as in web/=config, not '" + text + "'");
             }
             String prefix = text.substring(0, end);
             if (jobs.stream()
                     .flatMap(job -> job.sources().prefixes().stream())
                     .map(source -> source.replaceFirst("\\{.*", ""))
                     .noneMatch(source -> source.startsWith(prefix) || prefix.startsWith(source))) {
-                throw usage("--with: no job has a source in " + prefix);
+                throw usageError("--with: no job has a source in " + prefix);
             }
             Path directory = UserText.path(text.substring(end + 1));
             try {
@@ -261,9 +256,5 @@ public final class ApplyCommand extends ClientCommand {
 
     private Consumer<String> log(Job job) {
         return RunningJobs.logOf(job, stdio::printError);
-    }
-
-    private ParameterException usage(String problem) {
-        return usageError(problem);
     }
 }

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.formats;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.RumorException;
@@ -18,7 +19,6 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
 /// The options of `import` and `deploy` that select the input and name its keys.
@@ -54,10 +54,7 @@ public final class ImportSource {
                         named("--strip-prefix", "PREFIX", "First remove this text from the start of each key."),
                         text -> stripped = text)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("FILE")
-                                .description("A file or a directory. Default: standard input."),
+                        positional(0, "FILE", false, "A file or a directory. Default: standard input."),
                         text -> path = text);
         return dialect.addTo(command);
     }

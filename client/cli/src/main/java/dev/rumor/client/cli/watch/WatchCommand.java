@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.watch;
 
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
+
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyEvent;
@@ -21,7 +23,6 @@ import dev.rumor.client.text.TerminalText;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 public final class WatchCommand extends ClientCommand {
 
@@ -72,10 +73,8 @@ public final class WatchCommand extends ClientCommand {
                 .flag("--json", "Print JSON: one object per line.", on -> json = on)
                 .flag(CursorArgument.SUFFIX_FLAG, CursorArgument.SUFFIX_HELP, on -> suffixes = on)
                 .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("PREFIX")
-                                .description("Watch only keys that begin with this text, for example flags/."),
+                        positional(
+                                0, "PREFIX", false, "Watch only keys that begin with this text, for example flags/."),
                         text -> prefix = text);
         return apply.addTo(service.addTo(command));
     }
