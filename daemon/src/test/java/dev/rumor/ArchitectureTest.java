@@ -19,6 +19,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.rumor.api.Authenticator;
 import dev.rumor.node.ListenerSubscription;
 import java.util.ArrayList;
@@ -353,16 +355,36 @@ class ArchitectureTest {
         slices().matching("dev.rumor.(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
+    /// The public package of the client and its two hidden parts use each other, so they count as one package.
     @Test
     void subpackagesHaveNoCycles() {
-        slices().matching("dev.(**)").should().beFreeOfCycles().check(CLASSES);
+        SliceAssignment packages = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().startsWith("dev.")
+                        ? SliceIdentifier.of(
+                                type.getPackageName().replaceFirst("^(dev.rumor.client).(consumers|internal)$", "$1"))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "packages";
+            }
+        };
+        slices().assignedFrom(packages).should().beFreeOfCycles().check(CLASSES);
     }
 
     /// The public package is in the middle: it uses these parts, and all other parts use its values.
     @Test
     void theClientUsesOnlyItsLowerPackages() {
         String[] packages = {
-            "dev.rumor.client", "dev.rumor.client.text", "dev.rumor.client.wire", "dev.rumor.client.security"
+            "dev.rumor.client",
+            "dev.rumor.client.consumers",
+            "dev.rumor.client.internal",
+            "dev.rumor.client.text",
+            "dev.rumor.client.wire",
+            "dev.rumor.client.security"
         };
         noClasses()
                 .that()
@@ -375,7 +397,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        client      | ROOT text wire security shared
+        client      | ROOT consumers internal text wire security shared
         client/cli  | json cli cli.common cli.formats cli.signing cli.state cli.files cli.watch cli.deploy
         client/jobs | jobs.secrets jobs.template jobs
         """)

@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.wire.ServiceMessages;
+import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.CheckInfo;
 import dev.rumor.proto.client.v2.InstanceInfo;

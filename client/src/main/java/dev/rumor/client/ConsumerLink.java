@@ -3,6 +3,7 @@ package dev.rumor.client;
 import dev.rumor.client.consumers.Acknowledger;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
@@ -218,7 +219,7 @@ final class ConsumerLink implements AutoCloseable {
     }
 
     synchronized ReadEvent next(boolean allowsSuffix) {
-        return acknowledger.delivered(position.pass(events.next(), allowsSuffix));
+        return acknowledger.delivered(ReadEvents.pass(position, events.next(), allowsSuffix));
     }
 
     /// The cursor before the events that the application has not acknowledged.

@@ -69,7 +69,7 @@ final class RecordMessages {
         return new Receipts(reply.getStored(), reply.getActive(), List.copyOf(reply.getMissingList()));
     }
 
-    /// The records and the gap, with empty cursors; see [dev.rumor.client.wire.CursorTracker#pass].
+    /// The records and the gap, with empty cursors; see [dev.rumor.client.internal.ReadEvents#pass].
     static List<ReadEvent> steps(ReadReply reply) {
         List<ReadEvent> steps = new ArrayList<>();
         for (ReadRecord each : reply.getRecordsList()) {

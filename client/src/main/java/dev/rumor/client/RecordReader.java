@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
@@ -101,7 +102,7 @@ final class RecordReader implements AutoCloseable {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        return position.pass(events.next(), allowsSuffix);
+        return ReadEvents.pass(position, events.next(), allowsSuffix);
     }
 
     /// Closing the stream closes this reader.

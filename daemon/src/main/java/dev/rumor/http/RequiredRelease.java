@@ -2,7 +2,6 @@ package dev.rumor.http;
 
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.wire.Release;
-import dev.rumor.node.Version;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,7 +24,7 @@ public final class RequiredRelease {
         } else if (Release.isBefore(Release.CURRENT, release)) {
             throw new HttpError(
                     ErrorCode.NEEDS_UPGRADE,
-                    "the daemon runs Rumor " + Version.TEXT + ", but this client needs " + release
+                    "the daemon runs Rumor " + Release.CURRENT + ", but this client needs " + release
                             + " or newer; upgrade the daemon first");
         }
     }

@@ -19,7 +19,6 @@ import dev.rumor.client.TaggedAddress;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.consumers.Pacing;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.ServiceJson;
 import dev.rumor.client.security.Rights;
@@ -250,8 +249,7 @@ class EntryFuzzTest {
         assertThat(ConsumerEntry.decode(entry.encode())).contains(entry);
         entry.topics().matches("cache.web");
         assertThat(entry.lifespan().awaited()).isNotEmpty();
-        List<ConsumerStatus> listed = List.of(
-                Wrapping.wrap(ConsumerStatus.class, entry.toStatus("b", "shop").build()));
+        List<ConsumerStatus> listed = List.of(entry.status("b", "shop", Optional.empty(), ""));
         assertThat(ConsumerMessages.fromProtobuf(ConsumerMapper.statusesToProtobuf(listed)))
                 .isEqualTo(listed);
         ConsumerJson.consumers(listed);

@@ -1,8 +1,5 @@
 package dev.rumor.client.wire;
 
-import dev.rumor.client.ReadEvent;
-import dev.rumor.client.RecordId;
-import dev.rumor.client.RecordRange;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -200,15 +197,5 @@ public final class CursorTracker {
         for (int k = end - 1; k >= start; k--, rest /= Character.MAX_RADIX) {
             text[k] = (byte) Character.forDigit((int) (rest % Character.MAX_RADIX), Character.MAX_RADIX);
         }
-    }
-
-    /// Advances the position past an event without a cursor, and returns the event with its cursor.
-    public ReadEvent pass(ReadEvent step, boolean allowsSuffix) {
-        if (step instanceof ReadEvent.Received received) {
-            RecordId id = received.record().id();
-            return new ReadEvent.Received(received.record(), pass(id.origin(), id.number(), allowsSuffix));
-        }
-        RecordRange gap = ((ReadEvent.Gap) step).records();
-        return new ReadEvent.Gap(gap, pass(gap.first().origin(), gap.last(), allowsSuffix));
     }
 }

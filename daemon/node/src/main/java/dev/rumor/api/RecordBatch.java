@@ -3,6 +3,7 @@ package dev.rumor.api;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.wire.CursorTracker;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +25,10 @@ public record RecordBatch(String startCursor, List<ReceivedRecord> records, Opti
     /// cursors together can be large.
     public Stream<ReadEvent> events() {
         CursorTracker position = new CursorTracker(startCursor);
-        return steps().map(each -> position.pass(each, false));
+        return steps().map(each -> ReadEvents.pass(position, each, false));
     }
 
-    /// The records and the gap, with empty cursors; see [CursorTracker#pass].
+    /// The records and the gap, with empty cursors; see [ReadEvents#pass].
     public Stream<ReadEvent> steps() {
         return Stream.concat(
                 records.stream().map(each -> new ReadEvent.Received(each, "")),

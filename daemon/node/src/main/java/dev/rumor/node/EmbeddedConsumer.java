@@ -13,6 +13,7 @@ import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.consumers.Acknowledger;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
 import java.time.Duration;
@@ -132,7 +133,7 @@ final class EmbeddedConsumer implements RecordConsumer {
         if (!events.hasNext() && !hasNext()) {
             throw new NoSuchElementException();
         }
-        return link.acknowledger.delivered(position.pass(events.next(), allowsSuffix));
+        return link.acknowledger.delivered(ReadEvents.pass(position, events.next(), allowsSuffix));
     }
 
     @Override

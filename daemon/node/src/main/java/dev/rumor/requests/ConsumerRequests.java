@@ -27,13 +27,11 @@ import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerAck;
 import dev.rumor.client.consumers.SentRecord;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.records.Subscriptions;
-import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.InvalidStateException;
@@ -351,23 +349,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     }
 
     private static ConsumerStatus status(ClusterConsumers.Listed<ConsumerEntry, ConsumerStatus> listed) {
-        // The registry decides who may see a consumer, so the answer of a member cannot replace the fields of its
-        // entry.
-        ConsumersReply.Status.Builder status = listed.entry().toStatus(listed.host(), listed.name());
-        listed.state()
-                .map(Wrapping::message)
-                .ifPresentOrElse(
-                        own -> status.mergeFrom(own.toBuilder()
-                                .clearHost()
-                                .clearName()
-                                .clearClient()
-                                .clearTopics()
-                                .clearExpiryMs()
-                                .clearTemporary()
-                                .build()),
-                        () -> status.setState(ConsumerStatus.State.UNKNOWN.label())
-                                .setDescription(listed.silence()));
-        return Wrapping.wrap(ConsumerStatus.class, status.build());
+        return listed.entry().status(listed.host(), listed.name(), listed.state(), listed.silence());
     }
 
     private boolean maySee(ConsumerEntry entry) {

@@ -16,14 +16,13 @@ import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobFiles;
 import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.consumers.RestartRequest;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.jobs.JobsFeature;
 import dev.rumor.keys.history.RequestChanges;
-import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.mapping.JobMapper;
 import dev.rumor.wire.questions.JobCodec;
 import java.time.Duration;
 import java.util.Comparator;
@@ -92,14 +91,13 @@ record JobRequests(ClientSession session) implements Jobs {
                 .orElseGet(() ->
                         new JobCodec.Answer(ConsumerStatus.State.UNKNOWN.label(), job.silence(), Optional.empty()));
         boolean hasDetails = maySeeDetails(job.entry());
-        JobsReply.Job.Builder status = JobsReply.Job.newBuilder()
-                .setHost(job.host())
-                .setName(job.entry().name())
-                .setDirectory(hasDetails ? job.entry().directory() : "")
-                .setState(state.state())
-                .setDescription(hasDetails ? state.description() : state.state());
-        state.installed().filter(_ -> hasDetails).map(Wrapping::message).ifPresent(status::setInstalled);
-        return Wrapping.wrap(JobStatus.class, status.build());
+        return JobMapper.status(
+                job.host(),
+                job.entry().name(),
+                hasDetails ? job.entry().directory() : "",
+                state.state(),
+                hasDetails ? state.description() : state.state(),
+                state.installed().filter(_ -> hasDetails));
     }
 
     private boolean maySee(JobEntry job) {

@@ -12,7 +12,7 @@ import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.consumers.RestartRequest;
-import dev.rumor.client.wire.ServiceMessages;
+import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptRequest;
 import dev.rumor.proto.client.v2.BroadcastRequest;

@@ -8,6 +8,7 @@ import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.consul.query.RouteTable;
@@ -105,7 +106,7 @@ final class RecentEvents {
                 batch = next.join();
                 add(batch.records());
                 position.update(batch.startCursor());
-                batch.steps().forEach(each -> position.pass(each, true));
+                batch.steps().forEach(each -> ReadEvents.pass(position, each, true));
             } while (!batch.isLast());
         }
     }

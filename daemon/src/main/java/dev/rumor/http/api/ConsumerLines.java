@@ -5,6 +5,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.RecordBatch;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.wire.CursorTracker;
@@ -41,7 +42,8 @@ final class ConsumerLines {
                 ? List.of(Piece.of(new JsonObject().put("current", true) + "\n"))
                 : batch.isEmpty() ? List.of(Piece.of("\n")) : List.of();
         return new Part(
-                () -> Stream.concat(batch.steps().map(each -> line(position.pass(each, true))), last.stream())
+                () -> Stream.concat(
+                                batch.steps().map(each -> line(ReadEvents.pass(position, each, true))), last.stream())
                         .iterator(),
                 batch.isEmpty() ? 0 : RecordEndpoint.bytes(batch),
                 false);

@@ -7,6 +7,7 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.wire.CursorTracker;
@@ -155,7 +156,7 @@ final class RecordEndpoint {
             }
             return new Part(
                     () -> batch.steps()
-                            .map(each -> piece(position.pass(each, usesSuffixes)))
+                            .map(each -> piece(ReadEvents.pass(position, each, usesSuffixes)))
                             .iterator(),
                     bytes(batch),
                     batch.isLast());

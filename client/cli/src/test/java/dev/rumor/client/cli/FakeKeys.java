@@ -17,6 +17,7 @@ import dev.rumor.client.WatchReplies;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.HealthReport;
 import dev.rumor.proto.client.v2.HistoryReply;
 import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.StatusReply;
@@ -78,6 +79,7 @@ public final class FakeKeys {
                         request,
                         ClientReply.newBuilder()
                                 .setStatus(StatusReply.newBuilder()
+                                        .setHealth(HealthReport.newBuilder().setSynchronised(true))
                                         .setName("n1")
                                         .setLimits(Limits.newBuilder().setMaxPayload(1 << 20)))));
     }

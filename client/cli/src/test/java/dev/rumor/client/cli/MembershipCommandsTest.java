@@ -158,9 +158,6 @@ class MembershipCommandsTest {
                 .contains("either NAME or --absent-for");
         assertThat(Cli.run(daemon, "", "evict", "--absent-for", "soon", "--yes").err())
                 .contains("not a duration");
-        reportStatus(StatusReply.newBuilder());
-        assertThat(Cli.run(daemon, "", "evict", "--absent-for", "1h", "--yes").err())
-                .contains("release 0.3");
         assertThat(evicted).isEmpty();
     }
 

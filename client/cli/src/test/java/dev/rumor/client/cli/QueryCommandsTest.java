@@ -8,6 +8,7 @@ import static dev.rumor.client.FakeDaemon.gap;
 import static dev.rumor.client.FakeDaemon.id;
 import static dev.rumor.client.FakeDaemon.receipts;
 import static dev.rumor.client.FakeDaemon.record;
+import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.CATALOG;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.HANDLING;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.MEMBERS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.READ;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.Cli.Result;
+import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.proto.client.v2.HealthReport;
@@ -140,6 +142,9 @@ class QueryCommandsTest {
 
     @Test
     void membersArePrintedAsJson() {
+        ClientReply.Builder empty =
+                ClientReply.newBuilder().setCatalog(CatalogReply.newBuilder().setComplete(true));
+        daemon.on(CATALOG, (request, connection) -> connection.reply(request, empty));
         daemon.withVersions("0.2", "node-2").on(MEMBERS, (request, connection) -> connection.reply(request, members()));
         assertThat(Cli.run(daemon, "", "members", "--json"))
                 .isEqualTo(new Result(
@@ -203,7 +208,10 @@ class QueryCommandsTest {
                                 + "\"members\":3,\"connected\":1,"
                                 + "\"limits\":{\"max_payload\":1048576,\"retain_bytes\":268435456,"
                                 + "\"retain_hard\":536870912},\"version\":\"0.1.0\",\"ephemeral\":true,"
-                                + "\"cluster_version\":\"0.8\",\"held_back_by\":[]}\n",
+                                + "\"cluster_version\":\"0.8\",\"held_back_by\":[],\"isolated\":false,"
+                                + "\"synchronised\":true,\"clock_offsets_ms\":{},\"absent_for_ms\":{},"
+                                + "\"keys\":{\"count\":0,\"max_count\":10,\"bytes\":0,\"max_bytes\":1024,"
+                                + "\"memory\":0,\"capacity\":2048,\"limited_by\":\"n1\",\"problem\":\"\"}}\n",
                         ""));
     }
 
@@ -362,6 +370,13 @@ class QueryCommandsTest {
                         .setRetainBytes(256 << 20)
                         .setRetainHard(512 << 20))
                 .setVersion("0.1.0")
-                .setEphemeral(true);
+                .setEphemeral(true)
+                .setHealth(HealthReport.newBuilder()
+                        .setSynchronised(true)
+                        .setKeys(KeyUsage.newBuilder()
+                                .setMaxCount(10)
+                                .setMaxBytes(1024)
+                                .setCapacity(2048)
+                                .setLimitedBy("n1")));
     }
 }

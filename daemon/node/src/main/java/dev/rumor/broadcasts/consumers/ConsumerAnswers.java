@@ -2,12 +2,12 @@ package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.entries.ConsumerEntry;
+import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.mapping.Release07Forms;
 import dev.rumor.wire.questions.ConsumerCodec;
 import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
@@ -181,9 +181,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         return consumer.origins()
                 .flatMap(each -> OriginTrust.of(context.node().view()).warning(each).stream())
                 .findFirst()
-                .map(warning -> Wrapping.wrap(
-                        ConsumerStatus.class,
-                        Wrapping.message(status).toBuilder().setWarning(warning).build()))
+                .map(warning -> ConsumerMapper.withWarning(status, warning))
                 .orElse(status);
     }
 

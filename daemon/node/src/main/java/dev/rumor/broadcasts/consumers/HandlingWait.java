@@ -2,10 +2,9 @@ package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.host.TypedQuestion;
-import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.wire.entries.ProgramEntry;
+import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.questions.ConsumerCodec;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,13 +34,8 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     /// A wait of hours for a stopped consumer asks less often.
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
-    private static final ConsumerResult CUT_SHORT = Wrapping.wrap(
-            ConsumerResult.class,
-            HandlingReply.Result.newBuilder()
-                    .setState(ConsumerResult.State.UNKNOWN.label())
-                    .setDescription("unknown: the daemon has stopped before the end of the wait")
-                    .setCutShort(true)
-                    .build());
+    private static final ConsumerResult CUT_SHORT =
+            ConsumerMapper.cutShort("unknown: the daemon has stopped before the end of the wait");
 
     private final ConsumerRegistry.Parts parts;
     private final ConsumerRegistry<T> registry;

@@ -13,7 +13,6 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.ConsumerAck;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.ApiMapper;
@@ -21,7 +20,6 @@ import dev.rumor.host.NodeLoop;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.host.records.RecordFilter;
 import dev.rumor.host.records.Subscriptions;
-import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -551,12 +549,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
                         : "stuck for " + since(Math.max(oldestMillis, progressMillis));
             case RUNNING, UNKNOWN -> state.label();
         };
-        ConsumersReply.Status.Builder status = entry.toStatus(context.self(), name)
-                .setState(state.label())
-                .setDescription(description)
-                .setLag(lag());
-        lastFailure.map(Wrapping::message).ifPresent(status::setLastFailure);
-        return Wrapping.wrap(ConsumerStatus.class, status.build());
+        return entry.status(context.self(), name, state, description, lag(), lastFailure, 0, 0);
     }
 
     private String since(long millis) {

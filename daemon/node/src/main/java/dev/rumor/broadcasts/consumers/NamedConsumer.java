@@ -4,9 +4,7 @@ import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.consumers.ClientProcess;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.TrustedOrigins;
-import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.SavedProcess;
@@ -169,21 +167,11 @@ final class NamedConsumer {
                         each -> each.description() + " (" + (alike.size() < all.size() ? alike.size() + " of " : "")
                                 + all.size() + (all.size() == 1 ? " process)" : " processes)"))
                 .orElse(awaited.isEmpty() ? "stopped: its last process has ended" : NOT_CONNECTED);
-        ConsumersReply.Status.Builder status = entry.toStatus(host, name)
-                .setState(state.label())
-                .setDescription(description)
-                .setProcesses(all.size())
-                .setProcessesInState(alike.size())
-                .setLag(alike.stream()
-                        .mapToLong(each -> each.lag().orElse(0))
-                        .max()
-                        .orElse(0));
-        all.stream()
+        long lag = alike.stream().mapToLong(each -> each.lag().orElse(0)).max().orElse(0);
+        Optional<ConsumerStatus.LastFailure> failure = all.stream()
                 .flatMap(each -> each.lastFailure().stream())
-                .max(Comparator.comparing(ConsumerStatus.LastFailure::time))
-                .map(Wrapping::message)
-                .ifPresent(status::setLastFailure);
-        return Wrapping.wrap(ConsumerStatus.class, status.build());
+                .max(Comparator.comparing(ConsumerStatus.LastFailure::time));
+        return entry.status(host, name, state, description, lag, failure, all.size(), alike.size());
     }
 
     /// The worst result of the processes that the record concerns.

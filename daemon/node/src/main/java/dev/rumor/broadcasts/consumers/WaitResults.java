@@ -1,12 +1,13 @@
 package dev.rumor.broadcasts.consumers;
 
+import static dev.rumor.client.internal.Results.RESULTS;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.keys.replica.MemberEntries.Known;
-import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.ProgramEntry;
+import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -159,19 +160,13 @@ final class WaitResults<T extends ProgramEntry<T>> {
 
     private ConsumerResult line(Known<T> consumer, Result result, boolean withReply) {
         boolean isHandled = result.state() == State.HANDLED;
-        return Wrapping.wrap(
-                ConsumerResult.class,
-                HandlingReply.Result.newBuilder()
-                        .setHost(consumer.host())
-                        .setName(kind.name(consumer))
-                        .setState(result.state().label())
-                        .setDescription(
-                                awaited.showsDetails(consumer.entry())
-                                        ? result.description()
-                                        : result.state().label())
-                        .setReply(withReply ? result.reply() : "")
-                        .setFurtherProcesses(isHandled ? result.processes() - 1 : 0)
-                        .setEnded(isHandled && result.beganLater())
-                        .build());
+        String description = awaited.showsDetails(consumer.entry())
+                ? result.description()
+                : result.state().label();
+        return ConsumerMapper.withDetails(
+                RESULTS.result(consumer.host(), kind.name(consumer), result.state(), description),
+                withReply ? result.reply() : "",
+                isHandled ? result.processes() : 1,
+                isHandled && result.beganLater());
     }
 }

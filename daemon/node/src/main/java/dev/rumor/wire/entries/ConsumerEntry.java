@@ -1,8 +1,10 @@
 package dev.rumor.wire.entries;
 
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.entries.v1.ConsumerValue;
 import dev.rumor.wire.frame.FieldLimits;
@@ -37,7 +39,7 @@ public record ConsumerEntry(
     }
 
     /// The fields of a status that do not depend on the state of the consumer.
-    public ConsumersReply.Status.Builder toStatus(String host, String name) {
+    private ConsumersReply.Status.Builder toStatus(String host, String name) {
         return ConsumersReply.Status.newBuilder()
                 .setHost(host)
                 .setName(name)
@@ -45,6 +47,50 @@ public record ConsumerEntry(
                 .addAllTopics(topics.patterns())
                 .setExpiryMs(expiry.map(Duration::toMillis).orElse(0L))
                 .setTemporary(lifespan.isTemporary());
+    }
+
+    /// The status of a consumer on this host.
+    ///
+    /// @param processes of a temporary consumer, otherwise 0
+    /// @param inState how many of them have the state
+    public ConsumerStatus status(
+            String host,
+            String name,
+            ConsumerStatus.State state,
+            String description,
+            long lag,
+            Optional<ConsumerStatus.LastFailure> failure,
+            int processes,
+            int inState) {
+        ConsumersReply.Status.Builder status = toStatus(host, name)
+                .setState(state.label())
+                .setDescription(description)
+                .setLag(lag)
+                .setProcesses(processes)
+                .setProcessesInState(inState);
+        failure.map(Wrapping::message).ifPresent(status::setLastFailure);
+        return Wrapping.wrap(ConsumerStatus.class, status.build());
+    }
+
+    /// The status of a consumer on any host. The registry decides who may see a consumer, so the answer of a member
+    /// cannot replace the fields of its entry.
+    ///
+    /// @param silence describes why there is no answer
+    public ConsumerStatus status(String host, String name, Optional<ConsumerStatus> answer, String silence) {
+        ConsumersReply.Status.Builder status = toStatus(host, name);
+        answer.map(Wrapping::message)
+                .ifPresentOrElse(
+                        own -> status.mergeFrom(own.toBuilder()
+                                .clearHost()
+                                .clearName()
+                                .clearClient()
+                                .clearTopics()
+                                .clearExpiryMs()
+                                .clearTemporary()
+                                .build()),
+                        () -> status.setState(ConsumerStatus.State.UNKNOWN.label())
+                                .setDescription(silence));
+        return Wrapping.wrap(ConsumerStatus.class, status.build());
     }
 
     public byte[] encode() {

@@ -4,7 +4,7 @@ import dev.rumor.api.CatalogBatch;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceInstance;
-import dev.rumor.client.wire.ServiceMessages;
+import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.CheckInfo;
 import dev.rumor.proto.client.v2.InstanceInfo;

@@ -96,4 +96,27 @@ public final class ConsumerMapper {
                 .addAllConsumers(consumers.stream().map(Wrapping::message).toList())
                 .build();
     }
+
+    public static ConsumerStatus withWarning(ConsumerStatus status, String warning) {
+        return Wrapping.wrap(
+                ConsumerStatus.class,
+                Wrapping.message(status).toBuilder().setWarning(warning).build());
+    }
+
+    public static ConsumerResult withDetails(ConsumerResult result, String reply, int processes, boolean hasEnded) {
+        HandlingReply.Result.Builder message = Wrapping.message(result).toBuilder()
+                .setReply(reply)
+                .setFurtherProcesses(processes - 1)
+                .setEnded(hasEnded);
+        return Wrapping.wrap(ConsumerResult.class, message.build());
+    }
+
+    /// See [ConsumerResult#isCutShort].
+    public static ConsumerResult cutShort(String description) {
+        HandlingReply.Result.Builder message = HandlingReply.Result.newBuilder()
+                .setState(ConsumerResult.State.UNKNOWN.label())
+                .setDescription(description)
+                .setCutShort(true);
+        return Wrapping.wrap(ConsumerResult.class, message.build());
+    }
 }

@@ -118,4 +118,21 @@ public final class JobMapper {
                 .addAllJobs(jobs.stream().map(Wrapping::message).toList())
                 .build();
     }
+
+    public static JobStatus status(
+            String host,
+            String name,
+            String directory,
+            String state,
+            String description,
+            Optional<JobStatus.Change> installed) {
+        JobsReply.Job.Builder status = JobsReply.Job.newBuilder()
+                .setHost(host)
+                .setName(name)
+                .setDirectory(directory)
+                .setState(state)
+                .setDescription(description);
+        installed.map(Wrapping::message).ifPresent(status::setInstalled);
+        return Wrapping.wrap(JobStatus.class, status.build());
+    }
 }

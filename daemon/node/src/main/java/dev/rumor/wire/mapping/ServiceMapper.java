@@ -4,7 +4,7 @@ import dev.rumor.api.ServiceChange;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
-import dev.rumor.client.wire.ServiceMessages;
+import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.proto.client.v2.CheckSpec;
 import dev.rumor.proto.client.v2.CheckUpdate;
 import dev.rumor.proto.client.v2.Header;

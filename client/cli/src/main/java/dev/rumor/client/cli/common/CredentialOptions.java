@@ -1,11 +1,11 @@
 package dev.rumor.client.cli.common;
 
-import static dev.rumor.client.shared.ClientEnvironment.AUTHORITY;
-import static dev.rumor.client.shared.ClientEnvironment.CERTIFICATE;
-import static dev.rumor.client.shared.ClientEnvironment.KEY;
-import static dev.rumor.client.shared.ClientEnvironment.TOKEN;
+import static dev.rumor.client.internal.ClientEnvironment.AUTHORITY;
+import static dev.rumor.client.internal.ClientEnvironment.CERTIFICATE;
+import static dev.rumor.client.internal.ClientEnvironment.KEY;
+import static dev.rumor.client.internal.ClientEnvironment.TOKEN;
 
-import dev.rumor.client.shared.ClientEnvironment;
+import dev.rumor.client.internal.ClientEnvironment;
 import dev.rumor.client.text.UserText;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.shared.ClientEnvironment;
+import dev.rumor.client.internal.ClientEnvironment;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.UserText;
 import java.net.ConnectException;

@@ -1,4 +1,4 @@
-package dev.rumor.client.shared;
+package dev.rumor.client.internal;
 
 import static dev.rumor.client.internal.ClientAccess.ACCESS;
 

@@ -1,4 +1,4 @@
-package dev.rumor.client.wire;
+package dev.rumor.client.internal;
 
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
@@ -6,6 +6,8 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.TaggedAddress;
+import dev.rumor.client.wire.OlderServices;
+import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.AddressSpec;
 import dev.rumor.proto.client.v2.CheckSpec;
 import dev.rumor.proto.client.v2.CheckUpdate;
