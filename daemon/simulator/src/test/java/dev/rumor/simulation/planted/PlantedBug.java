@@ -44,7 +44,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "receipts for a replaced directory go to the new directory of the same node",
                     1,
-                    "protocol/routing/Mesh.java",
+                    "protocol/links/Links.java",
                     "return link != null && link.isTo(origin) ? link : null;",
                     "return link;",
                     Clusters.scenario("writer-loses-its-disk")),
@@ -146,7 +146,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "no member collects the receipts for the records of an absent member",
                     1,
                     "protocol/routing/Mesh.java",
-                    "|| linkToOrigin(origin) == null && collectsForAbsent()",
+                    "|| links.to(origin) == null && collectsForAbsent()",
                     "|| false",
                     Clusters.scenario("writer-loses-its-disk")),
             new PlantedBug(
