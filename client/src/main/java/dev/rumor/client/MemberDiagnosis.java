@@ -35,8 +35,7 @@ public final class MemberDiagnosis extends WrappedResult<DiagnosisReply> {
         return Duration.ofMillis(message.getHeldAbsentMs());
     }
 
-    /// The reachable members that hear the member, have lost it or cannot connect to it, ordered by name. Empty below
-    /// the cluster version 0.4.
+    /// The reachable members that hear the member, have lost it or cannot connect to it, ordered by name.
     public List<Observer> observers() {
         return message.getObserversList().stream().map(Observer::new).toList();
     }

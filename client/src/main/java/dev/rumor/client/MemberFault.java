@@ -32,7 +32,7 @@ public final class MemberFault extends WrappedResult<FaultReport> {
     }
 
     /// For how long the member has been unable to store or apply some record; zero if it lacks none, and empty if it
-    /// runs a release that does not state this.
+    /// has not stated this.
     public Optional<Duration> behind() {
         return message.hasBehindMs() ? Optional.of(Duration.ofMillis(message.getBehindMs())) : Optional.empty();
     }

@@ -13,12 +13,12 @@ public final class Versions extends WrappedResult<VersionsReply> {
         super(message);
     }
 
-    /// The version of Rumor that the node runs, for example `0.3.0`.
+    /// The version of Rumor that the node runs, for example `0.8.0`.
     public String daemon() {
         return message.getDaemon();
     }
 
-    /// The release whose features the cluster can use, for example `0.2`. It rises when all members allow this, and
+    /// The release whose features the cluster can use, for example `0.7`. It rises when all members allow this, and
     /// never falls.
     public String cluster() {
         return message.getCluster();

@@ -24,7 +24,12 @@ public final class CheckProbe {
 
     /// @param output contains neither the request nor text of the server, because other members can read it
     /// @param detail the output of a script, which can contain secrets and so stays on this member
-    public record Result(CheckStatus status, String output, String detail) {
+    /// @param isRefused whether the settings of the daemon forbid the target
+    public record Result(CheckStatus status, String output, String detail, boolean isRefused) {
+
+        public Result(CheckStatus status, String output, String detail) {
+            this(status, output, detail, false);
+        }
 
         public Result(CheckStatus status, String output) {
             this(status, output, "");

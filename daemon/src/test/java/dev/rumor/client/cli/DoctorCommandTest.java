@@ -43,7 +43,8 @@ class DoctorCommandTest {
 
     @Test
     void aDaemonThatCannotBeAskedIsAlwaysUnknown() {
-        Failure.Builder failure = Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED);
+        Failure.Builder failure =
+                Failure.newBuilder().setCode(Failure.Code.CODE_REFUSED).setText("it is stopping");
         daemon.on(
                 AskedCase.DOCTOR,
                 (request, client) ->
@@ -52,7 +53,7 @@ class DoctorCommandTest {
         Cli.Result result = Cli.run(daemon, "", "doctor", "--json", "--ignore", "unknown");
 
         assertThat(result.code()).isEqualTo(3);
-        assertThat(result.out()).contains("\"status\":\"unknown\"", "upgrade it to 0.7");
+        assertThat(result.out()).contains("\"status\":\"unknown\"", "it is stopping");
     }
 
     @Test

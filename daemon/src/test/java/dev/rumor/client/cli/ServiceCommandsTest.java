@@ -2,9 +2,8 @@ package dev.rumor.client.cli;
 
 import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.CATALOG;
-import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.SERVICE;
+import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.VERSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.api.CatalogBatch;
 import dev.rumor.api.ServiceChange;
@@ -12,7 +11,6 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientSide;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
@@ -70,27 +68,14 @@ class ServiceCommandsTest {
     @Test
     void aWatchContinuesAtAnotherNodeWithoutPartialOrRepeatedLists() {
         try (FakeDaemon first = sending(part(false, A), part(true, B), part(false, A));
-                FakeDaemon old = sending(failure(Failure.Code.CODE_UNSUPPORTED));
+                FakeDaemon old =
+                        sending().on(VERSIONS, (request, to) -> to.reply(request, FakeDaemon.versions("0.7.0")));
                 FakeDaemon second = sending(part(true, A, B), part(false), part(true, B), part(true));
                 RumorClient client = RumorClient.connect(first.address(), TIME);
                 ServiceWatch watch = client.watchService("web", old.address(), second.address())) {
             assertThat(watch.next()).containsExactly(A, B);
             assertThat(watch.next()).containsExactly(B);
             assertThat(watch.next()).isEmpty();
-        }
-    }
-
-    @Test
-    void anOldDaemonNeedsAnUpgrade() {
-        try (FakeDaemon old = sending(failure(Failure.Code.CODE_UNSUPPORTED))
-                        .on(SERVICE, (request, to) -> to.reply(request, failure(Failure.Code.CODE_UNSUPPORTED)));
-                RumorClient client = RumorClient.connect(old.address(), TIME)) {
-            for (Runnable each : List.<Runnable>of(
-                    () -> client.deregister("web"), () -> client.instances(""), () -> client.watchService("web"))) {
-                assertThatThrownBy(each::run)
-                        .hasMessageContaining("without services; upgrade it")
-                        .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
-            }
         }
     }
 

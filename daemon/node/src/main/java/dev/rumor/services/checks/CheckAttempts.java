@@ -2,6 +2,7 @@ package dev.rumor.services.checks;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckStatus;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.net.CheckExchange;
 import dev.rumor.net.CheckProbe;
@@ -164,7 +165,7 @@ public final class CheckAttempts {
         } catch (ExecutionException | TimeoutException e) {
             return Result.critical("cannot resolve the host name");
         } catch (NodeException refused) {
-            return Result.critical(String.valueOf(refused.getMessage()));
+            return new Result(CheckStatus.CRITICAL, String.valueOf(refused.getMessage()), "", true);
         }
         return probe.run(exchange, addresses, deadline)
                 .orElseGet(() -> Result.critical("cannot connect to port " + target.getPort()));

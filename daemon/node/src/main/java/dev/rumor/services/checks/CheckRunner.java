@@ -7,7 +7,6 @@ import dev.rumor.net.CheckProbe.Result;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.services.registry.NoticeItems;
 import dev.rumor.services.registry.Registrations;
-import dev.rumor.services.registry.TargetPolicy;
 import dev.rumor.services.registry.Timers;
 import dev.rumor.wire.entries.Registration.Check;
 import java.time.Duration;
@@ -264,7 +263,10 @@ public final class CheckRunner {
                         thresholds
                                 .count(result.status())
                                 .ifPresentOrElse(
-                                        status -> set(new Result(status, result.output(), result.detail()), began),
+                                        status -> set(
+                                                new Result(
+                                                        status, result.output(), result.detail(), result.isRefused()),
+                                                began),
                                         this::keepStatus);
                     }
                 });
@@ -287,7 +289,7 @@ public final class CheckRunner {
             boolean hasOtherStatus = result.status() != shared.status()
                     || !hasResult && shared.output().equals(HealthNotice.NO_RESULT);
             // The name of a container resolves only after its start, so a refusal is often the second reason.
-            boolean isRefused = result.output().contains(TargetPolicy.OPTION);
+            boolean isRefused = result.isRefused();
             boolean hasFirstReason = result.status() != CheckStatus.PASSING
                     && (!hasResult || shared.output().isEmpty() || isRefused && !wasRefused)
                     && !result.output().equals(shared.output());

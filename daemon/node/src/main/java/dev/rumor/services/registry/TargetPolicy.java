@@ -19,7 +19,7 @@ public final class TargetPolicy {
 
     public static final String SCRIPTS_DISABLED = "script checks are disabled; enable them with --check-scripts";
 
-    public static final String OPTION = "--check-networks ";
+    private static final String OPTION = "--check-networks ";
 
     private final boolean allowsScripts;
     private final List<IpNetwork> networks;
