@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.wire.Release;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.Version;
@@ -308,7 +309,8 @@ class HttpConsumersIT {
         Rumor node = nodes.start("n1");
         HttpResponse<String> refused = http.send(node, "PUT", "/v1/keys/a?requires=99.0", "1");
         assertThat(json(refused).get("code").asString()).isEqualTo("needs_upgrade");
-        assertThat(json(refused).get("detail").asString()).contains(Version.TEXT, "99.0", "upgrade the daemon first");
+        assertThat(json(refused).get("detail").asString())
+                .contains(Release.CURRENT, "99.0", "upgrade the daemon first");
         assertRefused(http.send(node, "PUT", "/v1/keys/a?requires=new", "1"), 400, "must be a release");
 
         String own = refused.headers().firstValue("Rumor-Release").orElseThrow();

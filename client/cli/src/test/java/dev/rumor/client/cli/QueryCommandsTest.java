@@ -231,6 +231,8 @@ class QueryCommandsTest {
             members  3, 1 connected
             records  12,345, 1.5 MiB
             limits   payload 1 MiB, log 256 MiB (512 MiB while members lack records)
+            keys     0 of 10, 0 B of 1 KiB
+            memory   0 B of 2 KiB for keys, limited by n1
 
             ORIGIN     BEGIN         STORED        COMMITTED
             n1~00000a  000000000001  00000000001e  000000000014
