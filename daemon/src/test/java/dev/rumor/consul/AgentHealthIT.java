@@ -4,7 +4,6 @@ import static dev.rumor.consul.ConsulPort.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.acceptance.DaemonProcess;
-import dev.rumor.api.Catalog;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ReservedPorts;
@@ -13,6 +12,7 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.host.RunningNode;
 import dev.rumor.program.ProgramSettings;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -24,8 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,8 +104,8 @@ class AgentHealthIT {
     /// Keeps the daemon from opening its front ends until the check has failed.
     private static final class SlowStart implements NodeObserver {
         @Override
-        public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
-            EVENTUALLY.until(() -> catalog.get().stream()
+        public void started(RunningNode node) {
+            EVENTUALLY.until(() -> node.features().catalog().get().stream()
                     .flatMap(each -> each.instances("web").stream())
                     .anyMatch(each -> !each.isHealthy()));
         }

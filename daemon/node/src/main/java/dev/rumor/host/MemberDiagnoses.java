@@ -5,13 +5,13 @@ import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.internal.DiagnosisResults;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -55,18 +55,17 @@ final class MemberDiagnoses {
 
     private static MemberDiagnosis.Observer observer(Observations.Observer observer) {
         return DiagnosisResults.observer(
-                observer.origin().name(), label(observer.state()), observer.heardMillis(), observer.roundTripMicros());
+                observer.origin().name(),
+                Labels.label(observer.state()),
+                observer.heardMillis(),
+                observer.roundTripMicros());
     }
 
     private static MemberDiagnosis.Change change(Observations.Change change) {
-        return DiagnosisResults.change(Instant.ofEpochMilli(change.millis()), label(change.kind()));
+        return DiagnosisResults.change(Instant.ofEpochMilli(change.millis()), Labels.label(change.kind()));
     }
 
     private static MemberDiagnosis.BrokenLink link(Connectivity.BrokenLink link) {
         return DiagnosisResults.brokenLink(link.one().name(), link.other().name());
-    }
-
-    private static String label(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 }

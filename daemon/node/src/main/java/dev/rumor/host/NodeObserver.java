@@ -1,6 +1,5 @@
 package dev.rumor.host;
 
-import dev.rumor.api.Catalog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
@@ -9,11 +8,6 @@ import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.clients.Request;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.DoubleSupplier;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /// Observes the events and effects of a node, and the frames that it sends and receives. Runs on the node's
 /// event loop, or on that of the clients for their frames, and must not block.
@@ -29,29 +23,6 @@ public interface NodeObserver extends StoreObserver {
 
     /// The node was started. Called once, on the thread that started it. [#observe] can be called earlier.
     default void started(RunningNode node) {}
-
-    /// Precedes [#started].
-    ///
-    /// @param catalog empty while the node is not ready; any thread can call it
-    default void catalogOpened(Supplier<Optional<Catalog>> catalog) {}
-
-    /// Precedes [#started].
-    ///
-    /// @param writes the number of keys that were set or deleted through this node; any thread can call it
-    default void keysOpened(LongSupplier writes) {}
-
-    /// Like [#catalogOpened].
-    default void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {}
-
-    /// Precedes [#started]. Any thread can ask for the numbers.
-    default void consumersOpened(Supplier<ConsumerCounts> counts) {}
-
-    /// Like [#consumersOpened].
-    default void waitsOpened(ToLongFunction<FailedWaits.Kind> failures) {}
-
-    /// Precedes [#started]. Any thread can ask for the numbers, which are NaN while they are unknown.
-    default void doctorOpened(
-            DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {}
 
     /// The addresses of front ends, which may trust connections from this host. The node asks before it runs any
     /// health check, and forbids checks to connect to them.

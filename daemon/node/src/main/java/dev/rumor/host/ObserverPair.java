@@ -1,6 +1,5 @@
 package dev.rumor.host;
 
-import dev.rumor.api.Catalog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
@@ -8,11 +7,6 @@ import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.clients.Request;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.DoubleSupplier;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,43 +18,6 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     public void started(RunningNode node) {
         first.started(node);
         second.started(node);
-    }
-
-    @Override
-    public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
-        first.catalogOpened(catalog);
-        second.catalogOpened(catalog);
-    }
-
-    @Override
-    public void keysOpened(LongSupplier writes) {
-        first.keysOpened(writes);
-        second.keysOpened(writes);
-    }
-
-    @Override
-    public void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {
-        first.rolloutsOpened(counts);
-        second.rolloutsOpened(counts);
-    }
-
-    @Override
-    public void consumersOpened(Supplier<ConsumerCounts> counts) {
-        first.consumersOpened(counts);
-        second.consumersOpened(counts);
-    }
-
-    @Override
-    public void waitsOpened(ToLongFunction<FailedWaits.Kind> failures) {
-        first.waitsOpened(failures);
-        second.waitsOpened(failures);
-    }
-
-    @Override
-    public void doctorOpened(
-            DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {
-        first.doctorOpened(failingWatchers, invalidFiles, deletionsRemembered);
-        second.doctorOpened(failingWatchers, invalidFiles, deletionsRemembered);
     }
 
     @Override

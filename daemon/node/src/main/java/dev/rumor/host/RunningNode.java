@@ -29,4 +29,5 @@ public record RunningNode(
         ScheduledExecutorService loop,
         ToLongFunction<DropReason> dropCount,
         Supplier<Optional<Instant>> certificateExpiry,
+        FeatureFigures features,
         CompletableFuture<Void> ended) {}

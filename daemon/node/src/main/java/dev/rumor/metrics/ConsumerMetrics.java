@@ -14,9 +14,9 @@ final class ConsumerMetrics {
     private static final String UNHANDLED =
             "Records that a consumer of this node has not handled. A gap counts as one.";
 
-    private volatile Supplier<ConsumerCounts> source = () -> ConsumerCounts.NONE;
+    private ConsumerMetrics() {}
 
-    ConsumerMetrics(MeterFactory meters) {
+    static void register(MeterFactory meters, Supplier<ConsumerCounts> source) {
         meters.gauge(
                 "consumers",
                 "",
@@ -36,9 +36,5 @@ final class ConsumerMetrics {
                 "consumers.unhandled", "records", UNHANDLED, () -> source.get().lost(), "outcome", "lost");
         meters.counter(
                 "consumers.unhandled", "records", UNHANDLED, () -> source.get().skipped(), "outcome", "skipped");
-    }
-
-    void setSource(Supplier<ConsumerCounts> counts) {
-        source = counts;
     }
 }

@@ -1,37 +1,29 @@
 package dev.rumor.metrics;
 
-import java.util.function.DoubleSupplier;
+import dev.rumor.host.FeatureFigures;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Gauges for the findings about watchers, files and deletions. Their value is NaN while it is unknown.
 @NullMarked
 final class DoctorMetrics {
-    private volatile DoubleSupplier watchers = () -> Double.NaN;
-    private volatile DoubleSupplier files = () -> Double.NaN;
-    private volatile DoubleSupplier deletions = () -> Double.NaN;
+    private DoctorMetrics() {}
 
-    DoctorMetrics(MeterFactory meters) {
+    static void register(MeterFactory meters, Supplier<FeatureFigures> source) {
         meters.gauge(
                 "watchers.failing",
                 "",
                 "Watchers of this node that cannot apply the current values.",
-                () -> watchers.getAsDouble());
+                () -> source.get().failingWatchers().getAsDouble());
         meters.gauge(
                 "files.invalid",
                 "",
                 "Files that this node ignores, or that would stop its next start.",
-                () -> files.getAsDouble());
+                () -> source.get().invalidFiles().getAsDouble());
         meters.gauge(
                 "deletions.remembered",
                 "seconds",
                 "Time for which the limit lets this node remember deleted keys, up to 30 days.",
-                () -> deletions.getAsDouble());
-    }
-
-    void setSources(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {
-        watchers = failingWatchers;
-        files = invalidFiles;
-        deletions = deletionsRemembered;
-        invalidFiles.getAsDouble(); // starts the check whose result the first scrape shows
+                () -> source.get().deletionsRemembered().getAsDouble());
     }
 }

@@ -1,12 +1,10 @@
 package dev.rumor.metrics;
 
-import dev.rumor.api.Catalog;
 import dev.rumor.client.wire.Library;
-import dev.rumor.host.ConsumerCounts;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.FailedWaits;
+import dev.rumor.host.FeatureFigures;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.host.RolloutCounts;
 import dev.rumor.host.RunningNode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -23,12 +21,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /// The metrics of one node. Pass a new instance to `Rumor.start`, and bind it to a Micrometer registry:
 ///
@@ -50,10 +44,6 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final DiskMetrics disk = new DiskMetrics(meters);
     private final GossipMetrics gossip = new GossipMetrics(meters);
     private final FrameMetrics frames = new FrameMetrics(meters);
-    private final ServiceMetrics services = new ServiceMetrics(meters);
-    private final RolloutMetrics rollouts = new RolloutMetrics(meters);
-    private final DoctorMetrics doctor = new DoctorMetrics(meters);
-    private final ConsumerMetrics consumers = new ConsumerMetrics(meters);
     final StatusMetrics status;
 
     /// Pending requests to leave the cluster or to evict a member. Their refusals do not count as refused
@@ -61,8 +51,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final Set<Long> membershipRequests = new HashSet<>();
 
     private volatile StatusPoller poller;
-    private volatile LongSupplier keyWrites = () -> 0;
-    private volatile ToLongFunction<FailedWaits.Kind> failedWaits = _ -> 0;
+    private volatile FeatureFigures features = FeatureFigures.NONE;
 
     public NodeMetrics() {
         this(System::nanoTime, System::currentTimeMillis);
@@ -72,20 +61,24 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     /// @param wallMillis milliseconds since 1970
     NodeMetrics(LongSupplier clock, LongSupplier wallMillis) {
         this.clock = clock;
+        new ServiceMetrics(meters, () -> features.catalog().get()).register();
+        new RolloutMetrics(meters, () -> features.rollouts().get()).register();
+        DoctorMetrics.register(meters, () -> features);
+        ConsumerMetrics.register(meters, () -> features.consumers().get());
         records = new RecordMetrics(meters, drops.records, wallMillis);
         status = new StatusMetrics(meters, clock);
         meters.counter(
                 "key.writes",
                 "",
                 "Keys that were set or deleted through this node, without internal entries.",
-                () -> keyWrites.getAsLong());
+                () -> features.keyWrites().getAsLong());
         for (FailedWaits.Kind kind : FailedWaits.Kind.values()) {
             meters.counter(
                     "waits.failed",
                     "",
                     "Waits of clients that have ended without success, by kind: for members to store a write, for"
                             + " consumers to handle a broadcast, or for jobs to apply keys.",
-                    () -> failedWaits.applyAsLong(kind),
+                    () -> features.failedWaits().applyAsLong(kind),
                     "kind",
                     MeterFactory.label(kind));
         }
@@ -114,38 +107,9 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     }
 
     @Override
-    public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
-        services.setCatalog(catalog);
-    }
-
-    @Override
-    public void keysOpened(LongSupplier writes) {
-        keyWrites = writes;
-    }
-
-    @Override
-    public void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {
-        rollouts.setSource(counts);
-    }
-
-    @Override
-    public void consumersOpened(Supplier<ConsumerCounts> counts) {
-        consumers.setSource(counts);
-    }
-
-    @Override
-    public void waitsOpened(ToLongFunction<FailedWaits.Kind> failures) {
-        failedWaits = failures;
-    }
-
-    @Override
-    public void doctorOpened(
-            DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {
-        doctor.setSources(failingWatchers, invalidFiles, deletionsRemembered);
-    }
-
-    @Override
     public void started(RunningNode node) {
+        features = node.features();
+        features.invalidFiles().getAsDouble(); // starts the check whose result the first scrape shows
         meters.gauge(
                 "build.info", "", "Always 1; the label version names the release.", () -> 1, "version", node.version());
         meters.gauge(

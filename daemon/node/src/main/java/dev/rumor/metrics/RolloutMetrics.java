@@ -13,13 +13,17 @@ import org.jspecify.annotations.NullMarked;
 final class RolloutMetrics {
 
     private final MeterFactory meters;
-    private volatile Supplier<Optional<RolloutCounts>> source = Optional::empty;
+    private final Supplier<Optional<RolloutCounts>> source;
 
     /// Keeps the counters from falling to 0 while the node is not ready.
     private volatile Map<State, Long> lastEnded = Map.of();
 
-    RolloutMetrics(MeterFactory meters) {
+    RolloutMetrics(MeterFactory meters, Supplier<Optional<RolloutCounts>> source) {
         this.meters = meters;
+        this.source = source;
+    }
+
+    void register() {
         String open = "Rollouts in the cluster that have not ended.";
         add("rollouts", "", open, RolloutCounts::running, "state", "running");
         add("rollouts", "", open, RolloutCounts::paused, "state", "paused");
@@ -45,10 +49,6 @@ final class RolloutMetrics {
     private long ended(State state) {
         source.get().ifPresent(counts -> lastEnded = counts.ended());
         return lastEnded.getOrDefault(state, 0L);
-    }
-
-    void setSource(Supplier<Optional<RolloutCounts>> counts) {
-        source = counts;
     }
 
     private void add(String name, String unit, String help, ToDoubleFunction<RolloutCounts> value, String... tags) {

@@ -11,13 +11,9 @@ import org.jspecify.annotations.NullMarked;
 
 /// Gauges for services and checks. Their value is NaN while the node is not ready.
 @NullMarked
-final class ServiceMetrics {
+record ServiceMetrics(MeterFactory meters, Supplier<Optional<Catalog>> source) {
 
-    private final MeterFactory meters;
-    private volatile Supplier<Optional<Catalog>> source = Optional::empty;
-
-    ServiceMetrics(MeterFactory meters) {
-        this.meters = meters;
+    void register() {
         add(
                 "services",
                 "Services in the cluster.",
@@ -28,10 +24,6 @@ final class ServiceMetrics {
             add("service.instances", "Instances of services in the cluster.", each -> instances(each, status), tags);
             add("checks", "Health checks of this member, without maintenance.", each -> checks(each, status), tags);
         }
-    }
-
-    void setCatalog(Supplier<Optional<Catalog>> catalog) {
-        source = catalog;
     }
 
     private void add(String name, String description, ToDoubleFunction<Catalog> value, String... tags) {

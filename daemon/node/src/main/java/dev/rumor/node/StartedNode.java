@@ -4,6 +4,7 @@ import dev.rumor.api.EmbeddedSession;
 import dev.rumor.client.Address;
 import dev.rumor.client.security.Token;
 import dev.rumor.doctor.Doctor;
+import dev.rumor.host.FeatureFigures;
 import dev.rumor.host.KeyMemory;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
@@ -74,13 +75,17 @@ final class StartedNode {
             log.info("advertising {}", String.join(" and ", host.tcp().advertised()));
         }
         warnIfHeapIsSmall();
-        observer.catalogOpened(session.services()::current);
-        observer.keysOpened(host.api().keys()::writeCount);
-        observer.rolloutsOpened(host.api()::rolloutCounts);
-        observer.consumersOpened(host.api().consumers()::counts);
-        observer.waitsOpened(host.api().handler().failedWaits()::count);
+
         host.addFileCheck(() -> NodeFiles.checkRunning(config));
-        observer.doctorOpened(doctor::failingWatchers, doctor::invalidFiles, doctor::deletionsRemembered);
+        FeatureFigures features = new FeatureFigures(
+                session.services()::current,
+                host.api().keys()::writeCount,
+                host.api()::rolloutCounts,
+                host.api().consumers()::counts,
+                host.api().handler().failedWaits()::count,
+                doctor::failingWatchers,
+                doctor::invalidFiles,
+                doctor::deletionsRemembered);
         observer.started(new RunningNode(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),
@@ -91,6 +96,7 @@ final class StartedNode {
                 host.loop(),
                 host::dropCount,
                 () -> host.security().flatMap(NodeSecurity::expiry),
+                features,
                 ended));
     }
 

@@ -68,6 +68,17 @@ final class Answer<T> extends CompletableFuture<T> implements Callback<T> {
         return this;
     }
 
+    /// Continues with the result of another future, on the thread that completes it, or fails like it.
+    <S> void after(CompletableFuture<S> step, Consumer<S> next) {
+        step.whenComplete((result, failure) -> {
+            if (failure == null) {
+                next.accept(result);
+            } else {
+                failed(NodeException.of(failure));
+            }
+        });
+    }
+
     /// Returns a callback that continues with the result of another step.
     <S> Callback<S> then(Consumer<S> next) {
         return new Callback<>() {

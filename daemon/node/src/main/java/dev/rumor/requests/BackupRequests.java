@@ -26,12 +26,12 @@ final class BackupRequests implements BackupStream {
 
     @Override
     public CompletableFuture<BackupPart> next() {
-        return session.queryKeys(answer -> {
+        return session.query(answer -> {
             Checks.allow(session.keys.client().rights().denial(Rights.Action.ADMIN, ""));
             if (source.isDone()) {
                 produce(answer);
             } else {
-                session.keys.whenReadable("", answer, () -> answer.runOnLoop(() -> open(answer)));
+                session.keys.onLoopWhenReadable(answer, () -> open(answer));
             }
         });
     }
@@ -53,13 +53,7 @@ final class BackupRequests implements BackupStream {
     }
 
     private void produce(Answer<BackupPart> answer) {
-        source.thenCompose(BackupSource::next).whenComplete((part, failure) -> {
-            if (failure == null) {
-                answer.succeeded(part);
-            } else {
-                answer.failed(NodeException.of(failure));
-            }
-        });
+        answer.after(source.thenCompose(BackupSource::next), answer::succeeded);
     }
 
     @Override

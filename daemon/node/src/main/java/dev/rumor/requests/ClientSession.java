@@ -98,10 +98,6 @@ sealed class ClientSession implements Session permits ApplicationSession {
         return new Answer<T>(parts.node()).run(request);
     }
 
-    <T> CompletableFuture<T> queryKeys(Consumer<Answer<T>> request) {
-        return query(request, keyLimit);
-    }
-
     private <T> CompletableFuture<T> query(Consumer<Answer<T>> request, Duration limit) {
         return new Answer<T>(parts.node()).run(request).limitTo(limit);
     }
@@ -118,7 +114,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Boolean> ready() {
-        return query(keys::ready, keyLimit);
+        return query(keys::ready);
     }
 
     @Override
@@ -128,7 +124,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Optional<KeyValue>> get(String key, String after) {
-        return query(answer -> keys.get(key, after, keys::read, answer), keyLimit);
+        return query(answer -> keys.get(key, after, answer));
     }
 
     @Override
@@ -147,17 +143,17 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Iterator<KeyValue>> list(String prefix) {
-        return query(answer -> keys.list(prefix, answer), keyLimit);
+        return query(answer -> keys.list(prefix, answer));
     }
 
     @Override
     public CompletableFuture<KeyView> view() {
-        return query(keys::view, keyLimit);
+        return query(keys::view);
     }
 
     @Override
     public CompletableFuture<List<KeyValue>> history(String key, String after) {
-        return query(answer -> keys.history(key, after, answer), keyLimit);
+        return query(answer -> keys.history(key, after, answer));
     }
 
     @Override

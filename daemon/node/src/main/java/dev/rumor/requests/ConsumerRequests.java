@@ -75,7 +75,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     /// The entries of the consumers are in the map, so the node knows them when it has the keys.
     private void whenConsumersAreKnown(Answer<?> answer, Runnable action) {
-        session.keys.whenReadable("", answer, () -> answer.runOnLoop(action));
+        session.keys.onLoopWhenReadable(answer, action);
     }
 
     <T> CompletableFuture<T> ask(Consumer<Answer<T>> question) {
@@ -93,10 +93,8 @@ record ConsumerRequests(ClientSession session) implements Consumers {
             if (connection.process().id() == 0) {
                 throw new NodeException(ErrorCode.INVALID, "a consumer needs the id of its process");
             }
-            Runnable open = () -> local().open(options, client).whenComplete((stream, failure) -> {
-                if (failure != null) {
-                    answer.failed(NodeException.of(failure));
-                } else if (!answer.complete(stream)) {
+            Runnable open = () -> answer.after(local().open(options, client), stream -> {
+                if (!answer.complete(stream)) {
                     stream.closedByProgram();
                 }
             });

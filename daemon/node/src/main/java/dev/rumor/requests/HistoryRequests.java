@@ -73,7 +73,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             check.run();
             return query.apply(view);
         };
-        return session.queryKeys(answer -> {
+        return session.query(answer -> {
             if (!isPrefix) {
                 Checks.key(key, 0);
             }
@@ -85,7 +85,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
 
     @Override
     public CompletableFuture<RevertReport> plan(Revert revert, boolean skipUnknown, Consumer<RevertProgress> steps) {
-        return session.queryKeys(answer -> prepare(
+        return session.query(answer -> prepare(
                 revert, skipUnknown, steps, answer, planned -> answer.succeeded(planned.report(Optional.empty()))));
     }
 
@@ -254,7 +254,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             Runnable write = () -> answer.onCancel(keys.parts()
                     .keys()
                     .purge(key, deleteBroadcasts, by, wait, answer.then(stored -> confirm(key, stored, answer))));
-            keys.whenReadable("", answer, () -> answer.runOnLoop(() -> keys.whenWritable(answer, write)));
+            keys.onLoopWhenReadable(answer, () -> keys.whenWritable(answer, write));
         });
     }
 

@@ -62,13 +62,9 @@ record JobRequests(ClientSession session) implements Jobs {
         return session.start(answer -> {
             Checks.parse(() -> ConsumerOptions.checkName(name, "a watch"));
             PermittedKeys.check(List.of(prefix), rights());
-            session.ready().whenComplete((_, failure) -> {
-                if (failure == null) {
-                    answer.run(_ -> new WatchProcess(session, name, prefix, process).open(resumes, answer));
-                } else {
-                    answer.failed(NodeException.of(failure));
-                }
-            });
+            answer.after(
+                    session.ready(),
+                    _ -> answer.run(_ -> new WatchProcess(session, name, prefix, process).open(resumes, answer)));
         });
     }
 
@@ -181,13 +177,9 @@ record JobRequests(ClientSession session) implements Jobs {
             RequestChanges changes = session.newChanges();
             changes.add("skip-turns", "service", service);
             answer.whenComplete((_, failure) -> changes.finish(failure));
-            session.services().catalog().whenComplete((_, failure) -> {
-                if (failure == null) {
-                    answer.runOnLoop(() -> session.parts.restarts().skipTurns(service, answer));
-                } else {
-                    answer.failed(NodeException.of(failure));
-                }
-            });
+            answer.after(
+                    session.services().catalog(),
+                    _ -> answer.runOnLoop(() -> session.parts.restarts().skipTurns(service, answer)));
         });
     }
 
@@ -195,17 +187,10 @@ record JobRequests(ClientSession session) implements Jobs {
     public CompletableFuture<Boolean> retain(JobFiles files, ClientProcess process) {
         return ask(answer -> {
             String client = rights().name();
-            feature()
-                    .local()
-                    .retain(client, files, process)
-                    .thenCombine(session.parts.consumers().local().retain(client, files, process), Boolean::logicalAnd)
-                    .whenComplete((isComplete, failure) -> {
-                        if (failure == null) {
-                            answer.succeeded(isComplete);
-                        } else {
-                            answer.failed(NodeException.of(failure));
-                        }
-                    });
+            CompletableFuture<Boolean> jobs = feature().local().retain(client, files, process);
+            CompletableFuture<Boolean> handlers =
+                    session.parts.consumers().local().retain(client, files, process);
+            answer.after(jobs.thenCombine(handlers, Boolean::logicalAnd), answer::succeeded);
         });
     }
 }

@@ -85,17 +85,16 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         return mode.isStable() ? shown.withoutStaged() : shown;
     }
 
-    /// @param finder [#read] or [#read]
-    <T> void get(String key, String after, Function<String, T> finder, Answer<T> answer) {
+    void get(String key, String after, Answer<Optional<KeyValue>> answer) {
         checkGet(key);
         if (keys().isOwnWrite(key)
                 && (after.isEmpty() || keys().watchers().snapshot().contains(position(after)))) {
-            answer.succeeded(finder.apply(key));
+            answer.succeeded(read(key));
             return;
         }
         whenReadable(after, answer, () -> {
             checkRight(key); // the rights can change while the request waits
-            answer.succeeded(finder.apply(key));
+            answer.succeeded(read(key));
         });
     }
 
@@ -151,7 +150,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         Checks.allow(client.rights().watchDenial(key));
         Runnable ask = () ->
                 parts.rollouts().users().usage(key, isPrefix, client.rights()).thenAccept(answer::succeeded);
-        whenReadable("", answer, () -> answer.runOnLoop(ask));
+        onLoopWhenReadable(answer, ask);
     }
 
     void forgetReader(String key, boolean isPrefix, String reader, String host, Answer<List<String>> answer) {
@@ -180,7 +179,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
                             TerminalText.escape(reader),
                             TerminalText.escape(key));
         };
-        whenReadable("", answer, () -> answer.runOnLoop(ask));
+        onLoopWhenReadable(answer, ask);
     }
 
     void history(String key, String after, Answer<List<KeyValue>> answer) {
@@ -224,6 +223,10 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
                 awaitCursor(position, maxWait, late, answer, action);
             });
         }
+    }
+
+    void onLoopWhenReadable(Answer<?> answer, Runnable action) {
+        whenReadable("", answer, () -> answer.runOnLoop(action));
     }
 
     /// Runs on the event loop.

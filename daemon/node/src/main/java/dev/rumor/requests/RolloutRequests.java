@@ -326,12 +326,6 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     /// Runs the action on the event loop. The node can stop being ready on the way there.
     void after(CompletableFuture<?> condition, Answer<?> answer, Runnable action) {
         answer.whenComplete((result, failure) -> condition.cancel(false));
-        condition.whenComplete((result, failure) -> {
-            if (failure == null) {
-                answer.runOnLoop(() -> session.keys.whenReadable("", answer, action));
-            } else {
-                answer.failed(NodeException.of(failure));
-            }
-        });
+        answer.after(condition, _ -> answer.runOnLoop(() -> session.keys.whenReadable("", answer, action)));
     }
 }

@@ -47,7 +47,7 @@ record SchemaRequests(ClientSession session) implements Schemas {
                 keys().rules().requireRoom(entry);
                 answer.onCancel(keys().writeRule(entry, by, wait, answer.then(stored -> report(rule, stored, answer))));
             };
-            whenReadable(
+            session.keys.onLoopWhenReadable(
                     answer,
                     () -> enqueue(CHANGE_BYTES + entry.value().length, answer, () -> {
                         rule.requireValid();
@@ -65,7 +65,7 @@ record SchemaRequests(ClientSession session) implements Schemas {
 
     @Override
     public CompletableFuture<List<SchemaRule>> list() {
-        return session.queryKeys(answer -> whenReadable(
+        return session.query(answer -> session.keys.onLoopWhenReadable(
                 answer,
                 () -> answer.succeeded(keys().rules().rules().stream()
                         .filter(rule ->
@@ -79,7 +79,7 @@ record SchemaRequests(ClientSession session) implements Schemas {
         return session.start(answer -> {
             Authorship by = requireAdmin(note);
             Callback<Acknowledgement> deleted = answer.then(stored -> answer.succeeded(Optional.of(stored)));
-            whenReadable(
+            session.keys.onLoopWhenReadable(
                     answer,
                     () -> whenWritable(answer, () -> {
                         if (keys().rules().contains(pattern)) {
@@ -101,7 +101,7 @@ record SchemaRequests(ClientSession session) implements Schemas {
     ///
     /// @param checksSyntax see [RuleSet#findRefusal]
     CompletableFuture<Boolean> check(List<KeyChange> changes, boolean checksSyntax, Predicate<String> skipsSyntax) {
-        return session.start(answer -> whenReadable(answer, () -> {
+        return session.start(answer -> session.keys.onLoopWhenReadable(answer, () -> {
             RuleSet rules = keys().rules();
             if (checksSyntax || rules.concerns(changes)) {
                 enqueue(
@@ -144,10 +144,6 @@ record SchemaRequests(ClientSession session) implements Schemas {
 
     private void enqueue(long bytes, Answer<?> answer, Runnable step) {
         keys().validations().add(client(), bytes, () -> answer.run(same -> step.run()));
-    }
-
-    private void whenReadable(Answer<?> answer, Runnable stepOnLoop) {
-        session.keys.whenReadable("", answer, () -> answer.runOnLoop(stepOnLoop));
     }
 
     private void whenWritable(Answer<?> answer, Runnable stepOnLoop) {

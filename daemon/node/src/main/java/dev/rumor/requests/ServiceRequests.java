@@ -159,23 +159,11 @@ record ServiceRequests(NodeRequests parts, ClientSession session, Principal clie
         Answer<T> answer = new Answer<>(parts.node());
         CompletableFuture<Boolean> ready = session.ready();
         answer.whenComplete((result, failure) -> ready.cancel(false));
-        ready.whenComplete((done, failure) -> {
-            if (failure == null) {
-                answer.run(same -> pass(request.get(), answer));
-            } else {
-                answer.failed(NodeException.of(failure));
-            }
-        });
+        answer.after(ready, _ -> answer.run(_ -> pass(request.get(), answer)));
         return answer;
     }
 
     private static <T> void pass(CompletableFuture<T> result, Answer<T> answer) {
-        result.whenComplete((value, failure) -> {
-            if (failure == null) {
-                answer.complete(value);
-            } else {
-                answer.failed(NodeException.of(failure));
-            }
-        });
+        answer.after(result, answer::succeeded);
     }
 }

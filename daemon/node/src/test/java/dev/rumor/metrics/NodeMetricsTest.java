@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.internal.ClusterResults;
+import dev.rumor.host.FeatureFigures;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
@@ -317,6 +318,7 @@ class NodeMetricsTest {
                 loop,
                 reason -> 7,
                 Optional::empty,
+                FeatureFigures.NONE,
                 ended));
     }
 
