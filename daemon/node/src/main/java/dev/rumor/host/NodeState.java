@@ -23,16 +23,6 @@ public record NodeState(
         Optional<Connectivity> connectivity,
         List<MemberFault> faults) {
 
-    public NodeState(
-            Settings settings,
-            Status status,
-            long records,
-            List<String> laggingMembers,
-            Optional<Health> health,
-            Optional<Connectivity> connectivity) {
-        this(settings, status, records, laggingMembers, health, connectivity, List.of());
-    }
-
     public NodeState with(Connectivity links) {
         return new NodeState(settings, status, records, laggingMembers, health, Optional.of(links), faults);
     }

@@ -221,7 +221,7 @@ class BackupSourceTest extends BackupNodes {
         Rumor node = nodes.start("n1");
         set(node, "key", "1");
         StateRecord known = new StateRecord(1, List.of());
-        Run.Draft draft = RecordCodec.draft(known);
+        Run.Draft draft = RecordCodec.draft(known, "");
         byte[] record = draft.records().getFirst();
         record[record.length - known.encode().length] = 99; // the format
         session(node, "admin")

@@ -171,6 +171,7 @@ class FindingRulesTest {
                 0,
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 }

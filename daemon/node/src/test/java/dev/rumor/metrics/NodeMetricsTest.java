@@ -82,7 +82,7 @@ class NodeMetricsTest {
 
     @Test
     void aChangeOfKeysIsARecordButNotABroadcast() {
-        Run.Draft change = RecordCodec.draft(new StateRecord(1, List.of()));
+        Run.Draft change = RecordCodec.draft(new StateRecord(1, List.of()), "");
         Run.Draft empty = new Run.Draft(List.of(RecordCodec.encode("", new byte[0])));
         observe(new Event.BroadcastRequested(1, change, Quorum.ONE, 0));
         observe(new Event.BroadcastRequested(2, empty, Quorum.ONE, 0));

@@ -73,8 +73,11 @@ final class ShortLivedWriters {
         long clock = millis << Run.CLOCK_COUNTER_BITS;
         Change change = new Change(origin.name(), name, Lifetime.PERMANENT, new Writes(0, List.of()));
         List<Run.Draft> drafts = List.of(
-                RecordCodec.draft(new StateRecord(
-                        clock, Stream.concat(more.stream(), Stream.of(change)).toList())),
+                RecordCodec.draft(
+                        new StateRecord(
+                                clock,
+                                Stream.concat(more.stream(), Stream.of(change)).toList()),
+                        ""),
                 new Run.Draft(List.of(RecordCodec.encode("", name))));
         store.append(RunCodec.withChecksum(RunCodec.encode(
                 new Effect.AppendOwn(origin, Position.START, millis << Position.CLOCK_SHIFT, clock + 1, drafts))));

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import dev.rumor.api.BackupPart;
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.Consumers.OriginReport;
 import dev.rumor.client.ClientIdentity;
@@ -19,13 +20,16 @@ import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.Release;
 import dev.rumor.client.wire.RequestLimits;
+import dev.rumor.proto.client.v2.BackupReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.GetReply;
 import dev.rumor.proto.client.v2.NewRecord;
+import dev.rumor.proto.client.v2.PurgeRequest;
 import dev.rumor.proto.client.v2.ReadRequest;
+import dev.rumor.proto.client.v2.RevertRequest;
 import dev.rumor.proto.client.v2.ServiceReply;
 import dev.rumor.proto.client.v2.VersionsRequest;
 import dev.rumor.proto.client.v2.WriteReply;
@@ -36,12 +40,12 @@ import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
-import dev.rumor.wire.mapping.BackupMapper;
 import dev.rumor.wire.mapping.CatalogMapper;
 import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.mapping.HistoryMapper;
 import dev.rumor.wire.mapping.ProtobufMapper;
 import dev.rumor.wire.mapping.Release07Forms;
+import dev.rumor.wire.mapping.ServiceMapper;
 import dev.rumor.wire.records.RecordCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -51,6 +55,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Decodes the requests of clients and encodes the replies.
 public final class ClientCodec {
@@ -77,7 +82,7 @@ public final class ClientCodec {
     public static Request decodeRequest(ByteBuffer frame) throws MalformedException {
         ClientRequest request;
         try {
-            request = ProtobufCodec.parse(frame, ClientRequest.parser(), LIMITS, ClientRequest.getDescriptor());
+            request = ProtobufCodec.parse(frame, LIMITS, ClientRequest.getDefaultInstance());
         } catch (MalformedException malformed) {
             return invalid(decodeId(frame, malformed), malformed.getMessage(), 0);
         }
@@ -87,7 +92,7 @@ public final class ClientCodec {
                 request.getBroadcast().getHandledWithinMs() == 0
                         ? broadcast(id, request.getBroadcast())
                         : handled(id, request.getBroadcast());
-            case READ -> read(id, request.getRead());
+            case READ -> checked(id, () -> read(id, request.getRead()));
             case CONSUMER_SIGNAL ->
                 new Request.Signal(
                         id,
@@ -95,8 +100,8 @@ public final class ClientCodec {
                         request.getConsumerSignal().getReconnects());
             case VERSIONS -> versions(id, request.getVersions());
             case BACKUP -> new Request.Backup(id);
-            case REVERT -> HistoryCodec.decode(id, request.getRevert());
-            case PURGE -> HistoryCodec.decode(id, request.getPurge());
+            case REVERT -> checked(id, () -> revert(id, request.getRevert()));
+            case PURGE -> checked(id, () -> purge(id, request.getPurge()));
             case WRITE -> write(id, request.getWrite());
             case GET ->
                 new Request.Get(
@@ -109,7 +114,8 @@ public final class ClientCodec {
             case WATCHER -> JobOperations.decode(id, request.getWatcher());
             case SCOPE -> WatchCodec.decode(id, request.getScope());
             case GATE -> WatchCodec.decode(id, request.getGate());
-            case SERVICE -> ServiceCodec.decode(id, request.getService());
+            case SERVICE ->
+                checked(id, () -> new Request.Service(id, ServiceMapper.fromProtobuf(request.getService())));
             case CATALOG -> ServiceCodec.decode(id, request.getCatalog());
             default -> ClientOperations.decode(request);
         };
@@ -203,29 +209,49 @@ public final class ClientCodec {
     private static Request read(long id, ReadRequest request) {
         Optional<String> topic = request.hasTopic() ? Optional.of(request.getTopic()) : Optional.empty();
         long limit = request.getLimit() <= 0 ? Long.MAX_VALUE : request.getLimit();
+        TrustedOrigins origins = new TrustedOrigins(request.getOriginsList());
+        return request.hasConsumer()
+                ? new Request.Consume(
+                        id,
+                        ConsumerMapper.options(request),
+                        new ConsumerConnection(
+                                ClientProcess.fromProtobuf(request.getConsumer().getProcess()),
+                                request.getConsumer().getConnection(),
+                                request.getConsumer().getResumes(),
+                                origins))
+                : new Request.Read(
+                        id,
+                        request.getAfter(),
+                        topic,
+                        ConsumerMapper.topics(request),
+                        limit,
+                        request.getFollow(),
+                        request.getCursorSuffixes(),
+                        origins);
+    }
+
+    private static Request revert(long id, RevertRequest request) {
+        Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
+        return new Request.Revert(
+                id,
+                HistoryMapper.fromProtobuf(request),
+                request.getSkipUnknown(),
+                request.getDryRun(),
+                request.getMessage(),
+                wait);
+    }
+
+    private static Request purge(long id, PurgeRequest request) {
+        Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
+        return new Request.Purge(id, request.getKey(), request.getDeleteBroadcasts(), request.getMessage(), wait);
+    }
+
+    /// @param decoder throws an [IllegalArgumentException] with a sentence for the user if the request is invalid
+    static Request checked(long id, Supplier<Request> decoder) {
         try {
-            TrustedOrigins origins = new TrustedOrigins(request.getOriginsList());
-            return request.hasConsumer()
-                    ? new Request.Consume(
-                            id,
-                            ConsumerMapper.options(request),
-                            new ConsumerConnection(
-                                    ClientProcess.fromProtobuf(
-                                            request.getConsumer().getProcess()),
-                                    request.getConsumer().getConnection(),
-                                    request.getConsumer().getResumes(),
-                                    origins))
-                    : new Request.Read(
-                            id,
-                            request.getAfter(),
-                            topic,
-                            ConsumerMapper.topics(request),
-                            limit,
-                            request.getFollow(),
-                            request.getCursorSuffixes(),
-                            origins);
+            return decoder.get();
         } catch (IllegalArgumentException invalid) {
-            return invalid(id, invalid.getMessage(), 0);
+            return invalid(id, String.valueOf(invalid.getMessage()), 0);
         }
     }
 
@@ -327,9 +353,17 @@ public final class ClientCodec {
                         .getHostBuilder()
                         .setName(versions.host().name())
                         .putAllTags(versions.host().tags());
-            case Reply.Backup backup -> message.setBackup(BackupMapper.toProtobuf(backup.part()));
+            case Reply.Backup backup -> message.setBackup(backup(backup.part()));
         }
         return message.build();
+    }
+
+    private static BackupReply.Builder backup(BackupPart part) {
+        BackupReply.Builder reply = BackupReply.newBuilder()
+                .setData(UnsafeByteOperations.unsafeWrap(part.data()))
+                .setItems(part.items());
+        part.end().map(Wrapping::message).ifPresent(reply::setEnd);
+        return reply;
     }
 
     private static GetReply.Builder value(KeyValue value) {

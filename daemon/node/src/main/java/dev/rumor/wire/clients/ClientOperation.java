@@ -79,11 +79,8 @@ public record ClientOperation<A, R>(
     }
 
     Request decode(ClientRequest request) {
-        try {
-            return new Request.Call<>(request.getId(), this, decoder.apply(request));
-        } catch (IllegalArgumentException invalid) {
-            return ClientCodec.invalid(request.getId(), String.valueOf(invalid.getMessage()), 0);
-        }
+        long id = request.getId();
+        return ClientCodec.checked(id, () -> new Request.Call<>(id, this, decoder.apply(request)));
     }
 
     @Override

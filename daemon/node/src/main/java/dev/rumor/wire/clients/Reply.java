@@ -120,12 +120,7 @@ public sealed interface Reply {
     record RevertProgress(long id, dev.rumor.client.RevertProgress step) implements Reply {}
 
     /// A part of the answer to a watch.
-    record Keys(long id, KeyBatch batch, Optional<Duration> outOfContact) implements Reply {
-
-        public Keys(long id, KeyBatch batch) {
-            this(id, batch, Optional.empty());
-        }
-    }
+    record Keys(long id, KeyBatch batch, Optional<Duration> outOfContact) implements Reply {}
 
     /// @param existed after a removal: whether the instance or the check existed
     record Service(long id, boolean existed) implements Reply {}

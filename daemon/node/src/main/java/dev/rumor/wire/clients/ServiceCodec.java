@@ -6,7 +6,6 @@ import dev.rumor.proto.client.v2.CheckSpec;
 import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.ServiceSpec;
 import dev.rumor.wire.frame.FieldLimits;
-import dev.rumor.wire.mapping.ServiceMapper;
 import org.jspecify.annotations.NullMarked;
 
 /// Decodes the requests of clients about services.
@@ -30,14 +29,6 @@ final class ServiceCodec {
                 .with(ServiceSpec.getDescriptor(), ServiceSpec.META_FIELD_NUMBER, ServiceLimits.MAX_PAIRS)
                 .with(ServiceSpec.getDescriptor(), ServiceSpec.CHECKS_FIELD_NUMBER, ServiceLimits.MAX_CHECKS)
                 .with(CheckSpec.getDescriptor(), CheckSpec.HEADERS_FIELD_NUMBER, MAX_HEADER_LINES);
-    }
-
-    static Request decode(long id, ServiceRequest request) {
-        try {
-            return new Request.Service(id, ServiceMapper.fromProtobuf(request));
-        } catch (IllegalArgumentException invalid) {
-            return ClientCodec.invalid(id, String.valueOf(invalid.getMessage()), 0);
-        }
     }
 
     static Request decode(long id, CatalogRequest request) {

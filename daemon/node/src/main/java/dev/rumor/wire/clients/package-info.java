@@ -7,7 +7,7 @@
 /// | `ClusterOperations`, `KeyOperations` and the other `…Operations` | the definitions |
 /// | `ClientOperations` | finds the operation for a request |
 /// | `Request`, `Reply` | the decoded frames |
-/// | `HistoryCodec`, `ServiceCodec`, `WatchCodec` | decode requests that are no operations |
+/// | `ServiceCodec`, `WatchCodec` | decode requests that are no operations |
 /// | `FrameLabels` | the labels of the frames in the metrics |
 ///
 /// ## How to add an operation

@@ -8,9 +8,7 @@ import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.entries.v1.ConsumerValue;
 import dev.rumor.wire.frame.FieldLimits;
-import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -114,12 +112,7 @@ public record ConsumerEntry(
     public static Optional<ConsumerEntry> decode(byte[] bytes) {
         FieldLimits limits = Lifespan.addLimits(new FieldLimits(ConsumerValue.getDescriptor()))
                 .with(ConsumerValue.getDescriptor(), ConsumerValue.TOPICS_FIELD_NUMBER, TopicPatterns.MAX_PATTERNS);
-        try {
-            return Optional.of(of(ProtobufCodec.parse(
-                    ByteBuffer.wrap(bytes), ConsumerValue.parser(), limits, ConsumerValue.getDescriptor())));
-        } catch (MalformedException | IllegalArgumentException invalid) {
-            return Optional.empty();
-        }
+        return ProtobufCodec.tryParse(bytes, limits, ConsumerValue.getDefaultInstance(), ConsumerEntry::of);
     }
 
     /// Stands for an invalid entry, which can concern any topic. All members derive the same id, so a client can remove

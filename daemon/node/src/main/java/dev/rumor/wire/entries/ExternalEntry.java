@@ -72,8 +72,8 @@ public record ExternalEntry(
     /// @throws IllegalArgumentException if the value is malformed or exceeds a limit
     public static ExternalEntry decode(byte[] bytes) {
         try {
-            ExternalValue value = ProtobufCodec.parse(
-                    ByteBuffer.wrap(bytes), ExternalValue.parser(), LIMITS, ExternalValue.getDescriptor());
+            ExternalValue value =
+                    ProtobufCodec.parse(ByteBuffer.wrap(bytes), LIMITS, ExternalValue.getDefaultInstance());
             return new ExternalEntry(
                     new ExternalNode(
                             value.getNode(),

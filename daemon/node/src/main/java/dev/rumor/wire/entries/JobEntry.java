@@ -7,10 +7,8 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.proto.entries.v1.JobValue;
 import dev.rumor.wire.frame.FieldLimits;
-import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
 import dev.rumor.wire.mapping.JobMapper;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -83,12 +81,7 @@ public record JobEntry(
 
     /// Empty if the bytes are invalid.
     public static Optional<JobEntry> decode(byte[] bytes) {
-        try {
-            return Optional.of(of(
-                    ProtobufCodec.parse(ByteBuffer.wrap(bytes), JobValue.parser(), LIMITS, JobValue.getDescriptor())));
-        } catch (MalformedException invalid) {
-            return Optional.empty();
-        }
+        return ProtobufCodec.tryParse(bytes, LIMITS, JobValue.getDefaultInstance(), JobEntry::of);
     }
 
     /// Stands for an invalid entry, which can concern any key.

@@ -120,8 +120,8 @@ public final class RegistrationCodec {
     /// @throws IllegalArgumentException if the value is malformed or exceeds a limit
     public static Registration decode(byte[] value, Function<byte[], Optional<byte[]>> decrypt) {
         try {
-            RegistrationEntry entry = ProtobufCodec.parse(
-                    ByteBuffer.wrap(value), RegistrationEntry.parser(), LIMITS, RegistrationEntry.getDescriptor());
+            RegistrationEntry entry =
+                    ProtobufCodec.parse(ByteBuffer.wrap(value), LIMITS, RegistrationEntry.getDefaultInstance());
             ServiceDefinition service = entry.getName().isEmpty() ? null : service(entry);
             List<Check> checks = new ArrayList<>();
             for (CheckEntry check : entry.getChecksList()) {

@@ -6,6 +6,7 @@ import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.entries.v1.ConsumerFile;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.frame.FieldChecks;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.records.OriginCodec;
 import java.io.IOException;
@@ -62,10 +63,7 @@ public record SavedConsumer(
     public static SavedConsumer decode(byte[] bytes) throws IOException {
         ConsumerFile file = ConsumerFile.parseFrom(ChecksumFrame.unwrap(bytes));
         try {
-            List<SavedAttempt> attempts = new ArrayList<>();
-            for (ConsumerFile.Attempt each : file.getAttemptsList()) {
-                attempts.add(SavedAttempt.of(each));
-            }
+            List<SavedAttempt> attempts = FieldChecks.decodeAll(file.getAttemptsList(), SavedAttempt::of);
             return new SavedConsumer(
                     ConsumerOptions.checkName(file.getName()),
                     ConsumerEntry.of(file.getEntry()),
@@ -76,7 +74,7 @@ public record SavedConsumer(
                     file.getStoppedMs(),
                     file.getIgnoresBeforeMs(),
                     SavedProcess.of(file.getProcess()),
-                    List.copyOf(attempts));
+                    attempts);
         } catch (MalformedException | IllegalArgumentException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         }

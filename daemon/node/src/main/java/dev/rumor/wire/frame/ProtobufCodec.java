@@ -13,6 +13,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /// Encodes and decodes protobuf messages, for peers and for clients.
 public final class ProtobufCodec {
@@ -49,12 +50,14 @@ public final class ProtobufCodec {
 
     /// Decodes a frame and ignores unknown fields. The result shares the bytes of the frame. Do not use it after
     /// the buffer has changed.
-    public static <M extends Message> M parse(ByteBuffer frame, Parser<M> parser, FieldLimits limits, Descriptor type)
+    @SuppressWarnings("unchecked") // a message has the parser of its own class
+    public static <M extends Message> M parse(ByteBuffer frame, FieldLimits limits, M defaultInstance)
             throws MalformedException {
         ByteString bytes = UnsafeByteOperations.unsafeWrap(frame);
+        Descriptor type = defaultInstance.getDescriptorForType();
         try {
             limits.check(bytes.newCodedInput(), type);
-            return parse(bytes, parser);
+            return (M) parse(bytes, defaultInstance.getParserForType());
         } catch (IOException e) {
             throw new MalformedException("the frame is not a valid " + type.getName() + ": " + e.getMessage());
         }
@@ -68,5 +71,15 @@ public final class ProtobufCodec {
         M message = DiscardUnknownFieldsParser.wrap(parser).parseFrom(in);
         in.checkLastTagWas(0);
         return message;
+    }
+
+    /// Parses and converts the content of a question, an answer or an entry. Invalid content has an empty result.
+    public static <M extends Message, T> Optional<T> tryParse(
+            byte[] content, FieldLimits limits, M defaultInstance, FieldChecks.Decoder<M, T> conversion) {
+        try {
+            return Optional.of(conversion.decode(parse(ByteBuffer.wrap(content), limits, defaultInstance)));
+        } catch (MalformedException | IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
     }
 }

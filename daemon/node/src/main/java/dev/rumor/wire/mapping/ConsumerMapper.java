@@ -87,13 +87,13 @@ public final class ConsumerMapper {
 
     public static HandlingReply resultsToProtobuf(List<ConsumerResult> results) {
         return HandlingReply.newBuilder()
-                .addAllResults(results.stream().map(Wrapping::message).toList())
+                .addAllResults(Wrapping.messages(results))
                 .build();
     }
 
     public static ConsumersReply statusesToProtobuf(List<ConsumerStatus> consumers) {
         return ConsumersReply.newBuilder()
-                .addAllConsumers(consumers.stream().map(Wrapping::message).toList())
+                .addAllConsumers(Wrapping.messages(consumers))
                 .build();
     }
 

@@ -53,7 +53,8 @@ public final class HistoryMapper {
 
     /// @throws IllegalArgumentException if the id is invalid; the message is for users
     public static Revert fromProtobuf(RevertRequest request) {
-        Optional<Instant> time = time(request.hasTimeMs(), request.getTimeMs());
+        Optional<Instant> time =
+                request.hasTimeMs() ? Optional.of(Instant.ofEpochMilli(request.getTimeMs())) : Optional.empty();
         return new Revert(request.getKey(), request.getPrefix(), id(request.getId()), time, request.getPlan());
     }
 
@@ -64,10 +65,6 @@ public final class HistoryMapper {
                 .setSkippedUnnamed(result.skipped().hasUnnamed());
         result.acknowledgement().ifPresent(written -> reply.setWritten(ProtobufMapper.toProtobuf(written, wait)));
         return reply.build();
-    }
-
-    private static Optional<Instant> time(boolean isPresent, long millis) {
-        return isPresent ? Optional.of(Instant.ofEpochMilli(millis)) : Optional.empty();
     }
 
     private static Optional<RecordId> id(String text) {

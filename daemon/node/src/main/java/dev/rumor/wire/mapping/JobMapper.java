@@ -114,9 +114,7 @@ public final class JobMapper {
     }
 
     public static JobsReply toProtobuf(List<JobStatus> jobs) {
-        return JobsReply.newBuilder()
-                .addAllJobs(jobs.stream().map(Wrapping::message).toList())
-                .build();
+        return JobsReply.newBuilder().addAllJobs(Wrapping.messages(jobs)).build();
     }
 
     public static JobStatus status(

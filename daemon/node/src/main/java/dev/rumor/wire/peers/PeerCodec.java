@@ -119,6 +119,6 @@ public final class PeerCodec {
     }
 
     static Message decodeProtobuf(ByteBuffer frame) throws MalformedException {
-        return PeerDecoder.decode(ProtobufCodec.parse(frame, PeerFrame.parser(), LIMITS, PeerFrame.getDescriptor()));
+        return PeerDecoder.decode(ProtobufCodec.parse(frame, LIMITS, PeerFrame.getDefaultInstance()));
     }
 }

@@ -8,7 +8,6 @@ import dev.rumor.wire.frame.FieldChecks;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -82,30 +81,28 @@ public final class AccessCodec {
     }
 
     public static Optional<Step> decodeStep(byte[] content) {
-        try {
-            AccessSync message = ProtobufCodec.parse(
-                    ByteBuffer.wrap(content), AccessSync.parser(), LIMITS, AccessSync.getDescriptor());
-            return switch (message.getStepCase()) {
-                case ANNOUNCEMENT -> {
-                    AccessSync.Announcement it = message.getAnnouncement();
-                    FieldChecks.checkRange("the length of a hash", it.getHash().length(), 0, 64);
-                    FieldChecks.checkRange("a distance", it.getDistance(), 0, NO_DISTANCE);
-                    yield Optional.of(new Announcement(it.getHash(), it.getDistance()));
-                }
-                case PULL -> {
-                    AccessSync.Pull it = message.getPull();
-                    FieldChecks.checkRange("the number of hashes", it.getHashesCount(), BUCKETS, BUCKETS);
-                    yield Optional.of(new Pull(bucket(it.getFromBucket()), it.getHashesList()));
-                }
-                case PAGE ->
-                    Optional.of(new Page(
-                            decode(message.getPage().getStatementsList()),
-                            bucket(message.getPage().getNextBucket())));
-                case STEP_NOT_SET -> Optional.empty();
-            };
-        } catch (MalformedException | IllegalArgumentException invalid) {
-            return Optional.empty();
-        }
+        return ProtobufCodec.tryParse(content, LIMITS, AccessSync.getDefaultInstance(), AccessCodec::step);
+    }
+
+    private static Step step(AccessSync message) throws MalformedException {
+        return switch (message.getStepCase()) {
+            case ANNOUNCEMENT -> {
+                AccessSync.Announcement it = message.getAnnouncement();
+                FieldChecks.checkRange("the length of a hash", it.getHash().length(), 0, 64);
+                FieldChecks.checkRange("a distance", it.getDistance(), 0, NO_DISTANCE);
+                yield new Announcement(it.getHash(), it.getDistance());
+            }
+            case PULL -> {
+                AccessSync.Pull it = message.getPull();
+                FieldChecks.checkRange("the number of hashes", it.getHashesCount(), BUCKETS, BUCKETS);
+                yield new Pull(bucket(it.getFromBucket()), it.getHashesList());
+            }
+            case PAGE ->
+                new Page(
+                        decode(message.getPage().getStatementsList()),
+                        bucket(message.getPage().getNextBucket()));
+            case STEP_NOT_SET -> throw new MalformedException("unknown step");
+        };
     }
 
     private static int bucket(int index) throws MalformedException {
@@ -113,12 +110,10 @@ public final class AccessCodec {
     }
 
     public static Optional<Submission> decodeSubmission(byte[] content) {
-        try {
-            AccessQuery query = ProtobufCodec.parse(
-                    ByteBuffer.wrap(content), AccessQuery.parser(), LIMITS, AccessQuery.getDescriptor());
-            return Optional.of(new Submission(decode(query.getStatementsList()), query.getName()));
-        } catch (MalformedException | IllegalArgumentException invalid) {
-            return Optional.empty();
-        }
+        return ProtobufCodec.tryParse(
+                content,
+                LIMITS,
+                AccessQuery.getDefaultInstance(),
+                query -> new Submission(decode(query.getStatementsList()), query.getName()));
     }
 }

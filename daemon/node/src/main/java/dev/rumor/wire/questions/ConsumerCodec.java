@@ -18,6 +18,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.FieldChecks;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.frame.ProtobufCodec;
 import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.records.OriginCodec;
 import java.nio.ByteBuffer;
@@ -132,7 +133,7 @@ public final class ConsumerCodec {
     }
 
     public static Optional<Inquiry> decodeInquiry(byte[] content) {
-        return ContentParser.parse(content, LIMITS, HandlingQuery.getDefaultInstance(), query -> {
+        return ProtobufCodec.tryParse(content, LIMITS, HandlingQuery.getDefaultInstance(), query -> {
             Subject subject = new Subject(
                     OriginCodec.decode(query.getOrigin()),
                     numbers(query),
@@ -184,7 +185,7 @@ public final class ConsumerCodec {
     }
 
     public static Optional<Results> decodeResults(byte[] content) {
-        return ContentParser.parse(
+        return ProtobufCodec.tryParse(
                 content,
                 LIMITS,
                 HandlingAnswer.getDefaultInstance(),
@@ -210,7 +211,7 @@ public final class ConsumerCodec {
     }
 
     public static Optional<Listing> decodeListing(byte[] content) {
-        return ContentParser.parse(
+        return ProtobufCodec.tryParse(
                 content,
                 LIMITS,
                 ConsumersQuery.getDefaultInstance(),
@@ -229,7 +230,7 @@ public final class ConsumerCodec {
     }
 
     public static Optional<List<ConsumerStatus>> decodeStatuses(byte[] content) {
-        return ContentParser.parse(
+        return ProtobufCodec.tryParse(
                 content, LIMITS, ConsumersReply.getDefaultInstance(), ConsumerMessages::fromProtobuf);
     }
 
@@ -241,7 +242,7 @@ public final class ConsumerCodec {
     }
 
     public static Optional<Dismissal> decodeDismissal(byte[] content) {
-        return ContentParser.parse(
+        return ProtobufCodec.tryParse(
                 content,
                 LIMITS,
                 DismissQuery.getDefaultInstance(),

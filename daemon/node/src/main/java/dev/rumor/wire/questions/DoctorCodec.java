@@ -13,7 +13,6 @@ import dev.rumor.wire.frame.FieldChecks;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,21 +114,17 @@ public final class DoctorCodec {
     }
 
     public static Optional<Asked> decodeQuestion(byte[] content) {
-        try {
-            DoctorQuery query = ProtobufCodec.parse(
-                    ByteBuffer.wrap(content), DoctorQuery.parser(), LIMITS, DoctorQuery.getDescriptor());
+        return ProtobufCodec.tryParse(content, LIMITS, DoctorQuery.getDefaultInstance(), query -> {
             List<Overdue> overdue = decodeAll(
                     query.getOverdueList(),
                     each -> new Overdue(
                             new Origin(each.getOriginName(), each.getOriginTag()), checkNumber(each.getUpTo())));
-            return Optional.of(new Asked(overdue, query.getWritersHash()));
-        } catch (MalformedException | IllegalArgumentException invalid) {
-            return Optional.empty();
-        }
+            return new Asked(overdue, query.getWritersHash());
+        });
     }
 
     public static Optional<Findings> decodeAnswer(byte[] content) {
-        return ContentParser.parse(
+        return ProtobufCodec.tryParse(
                 content,
                 LIMITS,
                 DoctorAnswer.getDefaultInstance(),

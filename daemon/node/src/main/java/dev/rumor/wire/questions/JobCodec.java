@@ -10,6 +10,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.frame.ProtobufCodec;
 import dev.rumor.wire.records.OriginCodec;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class JobCodec {
     }
 
     public static Optional<Inquiry> decodeInquiry(byte[] content) {
-        return ContentParser.parse(content, LIMITS, JobsQuery.getDefaultInstance(), query -> {
+        return ProtobufCodec.tryParse(content, LIMITS, JobsQuery.getDefaultInstance(), query -> {
             Map<Origin, Long> after = new HashMap<>();
             for (Map.Entry<String, Long> each : query.getAfterMap().entrySet()) {
                 after.put(OriginCodec.decode(each.getKey()), each.getValue());
@@ -116,7 +117,7 @@ public final class JobCodec {
     }
 
     public static Optional<Map<Long, Answer>> decodeAnswers(byte[] content) {
-        return ContentParser.parse(content, LIMITS, JobsReply.getDefaultInstance(), reply -> {
+        return ProtobufCodec.tryParse(content, LIMITS, JobsReply.getDefaultInstance(), reply -> {
             Map<Long, Answer> answers = new HashMap<>();
             reply.getJobsList()
                     .forEach(each -> answers.put(
@@ -128,7 +129,7 @@ public final class JobCodec {
 
     /// For the answer to an inquiry about records.
     public static Optional<ConsumerCodec.Results> decodeResults(byte[] content) {
-        return ContentParser.parse(
+        return ProtobufCodec.tryParse(
                 content,
                 LIMITS,
                 JobsReply.getDefaultInstance(),

@@ -4,6 +4,7 @@ import dev.rumor.client.ServiceLimits;
 import dev.rumor.proto.entries.v1.RestartsValue;
 import dev.rumor.proto.peer.v2.RestartsQuery;
 import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.frame.ProtobufCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,7 @@ public final class RestartCodec {
     }
 
     public static Optional<Inquiry> decodeInquiry(byte[] content) {
-        return ContentParser.parse(
+        return ProtobufCodec.tryParse(
                 content,
                 LIMITS,
                 RestartsQuery.getDefaultInstance(),
@@ -68,7 +69,7 @@ public final class RestartCodec {
     }
 
     public static Optional<Value> decodeValue(byte[] content) {
-        return ContentParser.parse(
+        return ProtobufCodec.tryParse(
                 content,
                 LIMITS,
                 RestartsValue.getDefaultInstance(),

@@ -13,6 +13,7 @@ import dev.rumor.proto.peer.v2.UsesQuery;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.usage.Use;
 import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.frame.ProtobufCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,6 +129,6 @@ public final class UsageCodec {
     }
 
     static <M extends com.google.protobuf.Message> Optional<M> parse(byte[] content, M type) {
-        return ContentParser.parse(content, LIMITS, type, message -> message);
+        return ProtobufCodec.tryParse(content, LIMITS, type, message -> message);
     }
 }

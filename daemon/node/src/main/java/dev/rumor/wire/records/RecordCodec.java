@@ -77,10 +77,7 @@ public final class RecordCodec {
     }
 
     /// Encodes a change of the keys.
-    public static Run.Draft draft(StateRecord record) {
-        return draft(record, "");
-    }
-
+    ///
     /// @param author the topic; a record of the maximum size has no room for it
     public static Run.Draft draft(StateRecord record, String author) {
         byte[] payload = record.encode();

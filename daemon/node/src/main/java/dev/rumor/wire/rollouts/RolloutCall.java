@@ -14,13 +14,4 @@ import org.jspecify.annotations.NullMarked;
 /// @param message only for [RolloutVerb#UNDO]
 @NullMarked
 public record RolloutCall(
-        RolloutVerb action, String rollout, Optional<DeployPlan> plan, OptionalInt tolerated, String message) {
-
-    public static RolloutCall of(RolloutVerb action, String rollout) {
-        return new RolloutCall(action, rollout, Optional.empty(), OptionalInt.empty(), "");
-    }
-
-    public static RolloutCall of(RolloutVerb action, DeployPlan plan) {
-        return new RolloutCall(action, "", Optional.of(plan), OptionalInt.empty(), "");
-    }
-}
+        RolloutVerb action, String rollout, Optional<DeployPlan> plan, OptionalInt tolerated, String message) {}

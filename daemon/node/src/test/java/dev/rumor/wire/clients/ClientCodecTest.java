@@ -38,6 +38,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,7 +95,7 @@ class ClientCodecTest {
                 .approveAfter(List.of(2))
                 .skipSyntaxCheck(List.of("*.json"))
                 .message("why");
-        RolloutCall call = RolloutCall.of(RolloutVerb.DEPLOY, plan);
+        RolloutCall call = new RolloutCall(RolloutVerb.DEPLOY, "", Optional.of(plan), OptionalInt.empty(), "");
         ClientRequest.Builder request = ClientRequest.newBuilder().setId(ID).setDeployment(ClientSide.encode(call));
         assertThat(decode(request)).isEqualTo(new Request.Call<>(ID, RolloutOperations.DEPLOY, call));
 

@@ -14,6 +14,8 @@ import dev.rumor.wire.rollouts.RolloutCall;
 import dev.rumor.wire.rollouts.RolloutMapper;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,8 +47,8 @@ class ClientOperationsTest {
     @ParameterizedTest
     @EnumSource
     void theActionSelectsTheOperationOfARollout(RolloutVerb action) throws MalformedException {
-        RolloutRequest content =
-                ClientSide.encode(RolloutCall.of(action, DeployPlan.of(List.of(KeyChange.delete("k")))));
+        RolloutRequest content = ClientSide.encode(new RolloutCall(
+                action, "", Optional.of(DeployPlan.of(List.of(KeyChange.delete("k")))), OptionalInt.empty(), ""));
         ClientOperation<RolloutCall, ?> operation = switch (action) {
             case LIST -> RolloutOperations.LIST;
             case DEPLOY, DRY_RUN -> RolloutOperations.DEPLOY;

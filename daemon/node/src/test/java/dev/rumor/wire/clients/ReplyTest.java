@@ -79,6 +79,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -88,7 +89,8 @@ class ReplyTest {
     private static final Instant TIME = Instant.ofEpochMilli(SampleMessages.MILLIS);
     private static final Wait WAIT = Wait.all(Duration.ofSeconds(1));
     private static final Receipts RECEIPTS = RESULTS.receipts(1, 2, List.of("db"));
-    private static final RolloutCall STATUS = RolloutCall.of(RolloutVerb.STATUS, "r1");
+    private static final RolloutCall STATUS =
+            new RolloutCall(RolloutVerb.STATUS, "r1", Optional.empty(), OptionalInt.empty(), "");
     private static final ClusterOperations.Eviction EVICTION = new ClusterOperations.Eviction("db", false, "", false);
 
     @Test
@@ -140,7 +142,7 @@ class ReplyTest {
                 result(40, KeyOperations.HISTORY, historyPage(value)),
                 new Reply.Reverted(41, reverted(), WAIT),
                 new Reply.RevertProgress(42, KeyResults.progress(true, 3, 7)),
-                new Reply.Keys(12, new KeyBatch(events, true)),
+                new Reply.Keys(12, new KeyBatch(events, true), Optional.empty()),
                 result(6, ClusterOperations.RECEIPTS, RECEIPTS),
                 new Reply.Records(3, batch, Optional.empty(), OriginReport.NONE),
                 result(4, ClusterOperations.MEMBERS, overview(status, member)),
