@@ -1,6 +1,5 @@
 package dev.rumor;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.CatalogBatch;
@@ -14,6 +13,7 @@ import dev.rumor.client.ClientSide;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.TaggedAddress;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.json.ServiceJson;
 import dev.rumor.consul.definitions.DefinitionJson;
 import dev.rumor.consul.syntax.JsonFields;
@@ -181,28 +181,31 @@ class ServiceFieldsTest {
     }
 
     private static CheckState state(CheckDefinition check) {
-        return RESULTS.check(
-                check.id(),
-                check.name(),
-                check.kind().label(),
-                CheckStatus.PASSING,
-                check.notes(),
-                "output",
-                check.serviceId());
+        return new Contents.OfCheckState(
+                        check.id(),
+                        check.name(),
+                        check.kind().label(),
+                        CheckStatus.PASSING,
+                        check.notes(),
+                        "output",
+                        check.serviceId())
+                .result();
     }
 
     private static ServiceInstance listed(ServiceDefinition service) {
         List<CheckState> checks = List.of(state(HTTP));
-        CatalogMember member = RESULTS.catalogMember(
-                "n1",
-                "n1~000001",
-                "192.0.2.4",
-                7400,
-                "0.4.0",
-                Map.of("zone", "a"),
-                true,
-                checks,
-                Instant.ofEpochMilli(1));
-        return RESULTS.instance(member, service, checks, CheckStatus.WARNING, Instant.ofEpochMilli(2));
+        CatalogMember member = new Contents.OfCatalogMember(
+                        "n1",
+                        "n1~000001",
+                        "192.0.2.4",
+                        7400,
+                        "0.4.0",
+                        Map.of("zone", "a"),
+                        true,
+                        checks,
+                        Instant.ofEpochMilli(1))
+                .result();
+        return new Contents.OfServiceInstance(member, service, checks, CheckStatus.WARNING, Instant.ofEpochMilli(2))
+                .result();
     }
 }

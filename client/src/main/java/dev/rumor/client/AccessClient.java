@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.AccessList;
 import dev.rumor.client.security.AccessList.Row;
 import dev.rumor.client.security.AccessStatement;
@@ -287,7 +288,7 @@ public final class AccessClient {
             isRefused |= reply.getRefused();
             members = reply.getMembers();
         }
-        return new AccessResult(members, missing, isRefused);
+        return new Contents.OfAccessResult(members, missing, isRefused).result();
     }
 
     private static RumorException invalid(String message) {
@@ -295,6 +296,8 @@ public final class AccessClient {
     }
 
     private static List<AccessEntry> entries(List<Row> rows) {
-        return AccessList.entries(rows, AccessEntry::new);
+        return AccessList.entries(rows, Contents.OfAccessEntry::new).stream()
+                .map(AccessEntry::new)
+                .toList();
     }
 }

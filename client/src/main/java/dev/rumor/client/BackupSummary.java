@@ -11,49 +11,49 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class BackupSummary extends WrappedResult<BackupEnd> {
 
-    BackupSummary(BackupEnd message) {
-        super(message);
+    BackupSummary(BackupEnd content) {
+        super(content);
     }
 
     /// The name of the node whose keys it contains.
     public String node() {
-        return message.getNode();
+        return content.getNode();
     }
 
     /// When the node had exactly these keys.
     public Instant time() {
-        return Instant.ofEpochMilli(message.getTimeMs());
+        return Instant.ofEpochMilli(content.getTimeMs());
     }
 
     /// The number of values, without deleted keys.
     public long keys() {
-        return message.getKeys();
+        return content.getKeys();
     }
 
     /// The number of writes in the history.
     public long historyEntries() {
-        return message.getHistoryEntries();
+        return content.getHistoryEntries();
     }
 
     public long rollouts() {
-        return message.getRollouts();
+        return content.getRollouts();
     }
 
     /// The size of the file.
     public long bytes() {
-        return message.getSize();
+        return content.getSize();
     }
 
     /// Of the whole file, as `sha256sum` prints it.
     public String sha256() {
-        return message.getSha256();
+        return content.getSha256();
     }
 
     /// For how long the node had no connection to another member. If present, the backup can lack the writes of other
     /// members during this time.
     public Optional<Duration> outOfContact() {
-        return message.hasOutOfContactMs()
-                ? Optional.of(Duration.ofMillis(message.getOutOfContactMs()))
+        return content.hasOutOfContactMs()
+                ? Optional.of(Duration.ofMillis(content.getOutOfContactMs()))
                 : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.CheckInfo;
@@ -26,16 +27,16 @@ final class CatalogMessages {
     }
 
     private static ServiceInstance instance(InstanceInfo info) {
-        return new ServiceInstance(
+        return new ServiceInstance(new Contents.OfServiceInstance(
                 member(info.getMember()),
                 ServiceMessages.decodeWithoutChecks(info.getService()),
                 checks(info.getChecksList()),
                 CheckStatus.parse(info.getStatus()),
-                Instant.ofEpochMilli(info.getWrittenMs()));
+                Instant.ofEpochMilli(info.getWrittenMs())));
     }
 
     private static CatalogMember member(MemberInfo info) {
-        return new CatalogMember(
+        return new CatalogMember(new Contents.OfCatalogMember(
                 info.getName(),
                 info.getOrigin(),
                 info.getAddress(),
@@ -44,19 +45,19 @@ final class CatalogMessages {
                 Collections.unmodifiableMap(new TreeMap<>(info.getTagsMap())),
                 info.getAbsent(),
                 checks(info.getChecksList()),
-                Instant.ofEpochMilli(info.getWrittenMs()));
+                Instant.ofEpochMilli(info.getWrittenMs())));
     }
 
     private static List<CheckState> checks(List<CheckInfo> checks) {
         return checks.stream()
-                .map(info -> new CheckState(
+                .map(info -> new CheckState(new Contents.OfCheckState(
                         info.getId(),
                         info.getName(),
                         info.getKind(),
                         CheckStatus.parse(info.getStatus()),
                         info.getNotes(),
                         info.getOutput(),
-                        info.getServiceId()))
+                        info.getServiceId())))
                 .toList();
     }
 }

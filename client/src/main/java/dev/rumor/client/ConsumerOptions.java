@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Describes a [RecordConsumer].
 ///
@@ -12,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /// ConsumerOptions options = ConsumerOptions.of("purge", "cache.*").expiry(Duration.ofDays(7));
 /// ```
 @NullMarked
-public final class ConsumerOptions extends ResultValue {
+public final class ConsumerOptions {
 
     /// The maximum number of durable consumers of one daemon.
     public static final int MAX_PER_DAEMON = 128;
@@ -138,8 +139,22 @@ public final class ConsumerOptions extends ResultValue {
         return file;
     }
 
-    @Override
-    List<Object> content() {
+    private List<Object> values() {
         return List.of(name, topics, from, expiry, isTemporary, file);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ConsumerOptions that && values().equals(that.values());
+    }
+
+    @Override
+    public int hashCode() {
+        return values().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "ConsumerOptions" + values();
     }
 }

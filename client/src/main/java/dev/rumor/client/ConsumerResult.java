@@ -47,18 +47,18 @@ public final class ConsumerResult extends WrappedResult<HandlingReply.Result> {
 
     private final State state;
 
-    ConsumerResult(HandlingReply.Result message) {
-        super(message);
-        this.state = ConsumerMessages.resultState(message.getState());
+    ConsumerResult(HandlingReply.Result content) {
+        super(content);
+        this.state = ConsumerMessages.resultState(content.getState());
     }
 
     /// Empty in a result that concerns the whole wait, for example because the daemon may not know all consumers.
     public String host() {
-        return message.getHost();
+        return content.getHost();
     }
 
     public String name() {
-        return message.getName();
+        return content.getName();
     }
 
     public State state() {
@@ -67,26 +67,26 @@ public final class ConsumerResult extends WrappedResult<HandlingReply.Result> {
 
     /// The state for people, such as `failing: exit code 1` or `stopped for 2 h`.
     public String description() {
-        return message.getDescription();
+        return content.getDescription();
     }
 
     /// Empty if the consumer gave none, if its daemon has dropped it, or if the client may not read the topic.
     public Optional<String> reply() {
-        return Optional.of(message.getReply()).filter(text -> !text.isEmpty());
+        return Optional.of(content.getReply()).filter(text -> !text.isEmpty());
     }
 
     /// The number of processes that have handled the record; 0 in each other state than [State#HANDLED].
     public int processes() {
-        return state == State.HANDLED ? message.getFurtherProcesses() + 1 : 0;
+        return state == State.HANDLED ? content.getFurtherProcesses() + 1 : 0;
     }
 
     /// Whether the record counts as handled only because all processes of a temporary consumer or job have ended.
     public boolean hasEnded() {
-        return message.getEnded();
+        return content.getEnded();
     }
 
     /// Whether this result says that the daemon has stopped during the wait. Wait again when it is back.
     public boolean isCutShort() {
-        return message.getCutShort();
+        return content.getCutShort();
     }
 }

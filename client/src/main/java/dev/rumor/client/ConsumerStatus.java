@@ -36,9 +36,9 @@ public final class ConsumerStatus extends WrappedResult<ConsumersReply.Status> {
 
         private final RecordId id;
 
-        LastFailure(ConsumersReply.LastFailure message) {
-            super(message);
-            this.id = new RecordId(message.getOrigin(), message.getNumber());
+        LastFailure(ConsumersReply.LastFailure content) {
+            super(content);
+            this.id = new RecordId(content.getOrigin(), content.getNumber());
         }
 
         public RecordId id() {
@@ -46,56 +46,56 @@ public final class ConsumerStatus extends WrappedResult<ConsumersReply.Status> {
         }
 
         public String reason() {
-            return message.getReason();
+            return content.getReason();
         }
 
         public Instant time() {
-            return Instant.ofEpochMilli(message.getTimeMs());
+            return Instant.ofEpochMilli(content.getTimeMs());
         }
     }
 
     private final Optional<LastFailure> lastFailure;
 
-    ConsumerStatus(ConsumersReply.Status message) {
-        super(message);
+    ConsumerStatus(ConsumersReply.Status content) {
+        super(content);
         this.lastFailure =
-                message.hasLastFailure() ? Optional.of(new LastFailure(message.getLastFailure())) : Optional.empty();
+                content.hasLastFailure() ? Optional.of(new LastFailure(content.getLastFailure())) : Optional.empty();
     }
 
     public String host() {
-        return message.getHost();
+        return content.getHost();
     }
 
     public String name() {
-        return message.getName();
+        return content.getName();
     }
 
     /// The name of the client to which the consumer belongs.
     public String client() {
-        return message.getClient();
+        return content.getClient();
     }
 
     public List<String> topics() {
-        return List.copyOf(message.getTopicsList());
+        return List.copyOf(content.getTopicsList());
     }
 
     public State state() {
-        return ConsumerMessages.state(message.getState());
+        return ConsumerMessages.state(content.getState());
     }
 
     /// The state for people, such as `stopped for 2 h`.
     public String description() {
-        return message.getDescription();
+        return content.getDescription();
     }
 
     /// A problem of the senders that the consumer trusts.
     public Optional<String> warning() {
-        return Optional.of(message.getWarning()).filter(text -> !text.isEmpty());
+        return Optional.of(content.getWarning()).filter(text -> !text.isEmpty());
     }
 
     /// The number of records and gaps that the consumer has not acknowledged; empty if its host has not answered.
     public OptionalLong lag() {
-        return message.hasLag() ? OptionalLong.of(message.getLag()) : OptionalLong.empty();
+        return content.hasLag() ? OptionalLong.of(content.getLag()) : OptionalLong.empty();
     }
 
     public Optional<LastFailure> lastFailure() {
@@ -104,26 +104,26 @@ public final class ConsumerStatus extends WrappedResult<ConsumersReply.Status> {
 
     /// See [ConsumerOptions#expiry(Duration)].
     public Optional<Duration> expiry() {
-        return ConsumerMessages.expiry(message.getExpiryMs());
+        return ConsumerMessages.expiry(content.getExpiryMs());
     }
 
     public boolean isTemporary() {
-        return message.getTemporary();
+        return content.getTemporary();
     }
 
     /// The number of processes of a temporary consumer; 0 for a durable one, and if its host has not reported it.
     public int processes() {
-        return message.getProcesses();
+        return content.getProcesses();
     }
 
     /// The number of the [#processes] that have the [#state]. The others have a better one.
     public int processesInState() {
-        return message.getProcessesInState();
+        return content.getProcessesInState();
     }
 
     /// Whether the consumer is stuck, failing, or stopped while records wait for it.
     public boolean needsAttention() {
         State state = state();
-        return state == State.STUCK || state == State.FAILING || state == State.STOPPED && message.getLag() > 0;
+        return state == State.STUCK || state == State.FAILING || state == State.STOPPED && content.getLag() > 0;
     }
 }

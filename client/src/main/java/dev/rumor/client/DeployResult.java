@@ -14,10 +14,10 @@ public final class DeployResult extends WrappedResult<RolloutReply> {
     private final List<KeyValue> previous;
 
     /// @throws IllegalArgumentException if the message is invalid
-    DeployResult(RolloutReply message) {
-        super(message);
-        this.rollout = message.hasStatus() ? Optional.of(new RolloutReport(message.getStatus())) : Optional.empty();
-        this.previous = message.getPreviousList().stream()
+    DeployResult(RolloutReply content) {
+        super(content);
+        this.rollout = content.hasStatus() ? Optional.of(new RolloutReport(content.getStatus())) : Optional.empty();
+        this.previous = content.getPreviousList().stream()
                 .map(value -> KeyMessages.fromProtobuf(value, KeyAttributes.NONE))
                 .toList();
     }
@@ -44,16 +44,16 @@ public final class DeployResult extends WrappedResult<RolloutReply> {
 
     /// The number of keys of the plan that already have the wanted value.
     public int unchanged() {
-        return message.getUnchanged();
+        return content.getUnchanged();
     }
 
     public boolean isDryRun() {
-        return message.getDryRun();
+        return content.getDryRun();
     }
 
     /// Sentences for the operator about readers that the deployment does not wait for.
     public List<String> warnings() {
-        return message.getWarningsList();
+        return content.getWarningsList();
     }
 
     @Override

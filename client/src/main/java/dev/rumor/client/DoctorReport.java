@@ -11,23 +11,23 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class DoctorReport extends WrappedResult<DoctorReply> {
 
-    DoctorReport(DoctorReply message) {
-        super(message);
+    DoctorReport(DoctorReply content) {
+        super(content);
     }
 
     /// The most severe ones first; empty if the cluster is well.
     public List<Finding> findings() {
-        return message.getFindingsList().stream().map(Finding::new).toList();
+        return content.getFindingsList().stream().map(Finding::new).toList();
     }
 
     /// The number of members that the node knows.
     public int members() {
-        return message.getMembers();
+        return content.getMembers();
     }
 
     /// The number of members that have answered, including the node.
     public int answered() {
-        return message.getAnswered();
+        return content.getAnswered();
     }
 
     /// The highest severity of the findings.

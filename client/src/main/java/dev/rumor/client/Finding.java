@@ -31,32 +31,32 @@ public final class Finding extends WrappedResult<DoctorReply.Finding> {
             "consumer",
             "unknown");
 
-    Finding(DoctorReply.Finding message) {
-        super(message);
+    Finding(DoctorReply.Finding content) {
+        super(content);
     }
 
     public Severity severity() {
-        return Labels.parse(message.getSeverity(), Severity.UNKNOWN);
+        return Labels.parse(content.getSeverity(), Severity.UNKNOWN);
     }
 
     /// One of [#KINDS], or a kind of a later release.
     public String kind() {
-        return message.getKind();
+        return content.getKind();
     }
 
     /// The name of the member that needs attention.
     public String member() {
-        return message.getMember();
+        return content.getMember();
     }
 
     /// The problem, for people.
     public String message() {
-        return message.getMessage();
+        return content.getMessage();
     }
 
     /// The solution, for people.
     public String remedy() {
-        return message.getRemedy();
+        return content.getRemedy();
     }
 
     /// In ascending order. An unknown state can hide a critical one, so it ranks above a warning.

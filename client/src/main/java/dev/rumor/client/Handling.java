@@ -1,32 +1,30 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
+import dev.rumor.client.internal.WrappedResult;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// The results of all consumers for one record.
 @NullMarked
-public final class Handling extends ResultValue {
+public final class Handling extends WrappedResult<Contents.OfHandling> {
 
-    private final RecordId id;
-    private final List<ConsumerResult> consumers;
-
-    Handling(RecordId id, List<ConsumerResult> consumers) {
-        this.id = id;
-        this.consumers = consumers;
+    Handling(Contents.OfHandling content) {
+        super(content);
     }
 
     public RecordId id() {
-        return id;
+        return content.id();
     }
 
     /// Sorted by host and name.
     public List<ConsumerResult> consumers() {
-        return consumers;
+        return content.consumers();
     }
 
     /// Whether there is a consumer, and each one has handled the record.
     public boolean isHandled() {
-        return areHandled(consumers);
+        return areHandled(content.consumers());
     }
 
     /// Returns this result if it [#isHandled].
@@ -40,8 +38,8 @@ public final class Handling extends ResultValue {
                 .map(each -> (each.host().isEmpty() ? "" : each.host() + " " + each.name() + " ") + each.description())
                 .distinct()
                 .toList();
-        throw RumorException.waitNotReached(id + " is stored, but "
-                + (consumers.isEmpty()
+        throw RumorException.waitNotReached(content.id() + " is stored, but "
+                + (content.consumers().isEmpty()
                         ? "no program uses it"
                         : "handled on only " + handledHosts() + " of " + hosts() + " hosts: "
                                 + String.join("; ", reasons)));
@@ -53,7 +51,7 @@ public final class Handling extends ResultValue {
     }
 
     public List<ConsumerResult> unhandled() {
-        return unhandled(consumers);
+        return unhandled(content.consumers());
     }
 
     public static List<ConsumerResult> unhandled(List<ConsumerResult> results) {
@@ -64,7 +62,7 @@ public final class Handling extends ResultValue {
 
     /// The number of hosts that have a consumer of the record.
     public int hosts() {
-        return hosts(consumers);
+        return hosts(content.consumers());
     }
 
     public static int hosts(List<ConsumerResult> results) {
@@ -82,15 +80,10 @@ public final class Handling extends ResultValue {
 
     /// The number of hosts on which each consumer has handled the record.
     public int handledHosts() {
-        return handledHosts(consumers);
+        return handledHosts(content.consumers());
     }
 
     public static int handledHosts(List<ConsumerResult> results) {
         return hosts(results) - hosts(unhandled(results));
-    }
-
-    @Override
-    List<Object> content() {
-        return List.of(id, consumers);
     }
 }

@@ -12,34 +12,34 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Health extends WrappedResult<HealthReport> {
 
-    Health(HealthReport message) {
-        super(message);
+    Health(HealthReport content) {
+        super(content);
     }
 
     /// Whether the node has ever had the keys of its cluster.
     public boolean synchronised() {
-        return message.getSynchronised();
+        return content.getSynchronised();
     }
 
     /// For how long no member is connected; empty if one is, or if the node is a cluster of its own.
     public Optional<Duration> outOfContact() {
-        return message.hasOutOfContactMs()
-                ? Optional.of(Duration.ofMillis(message.getOutOfContactMs()))
+        return content.hasOutOfContactMs()
+                ? Optional.of(Duration.ofMillis(content.getOutOfContactMs()))
                 : Optional.empty();
     }
 
     /// How far the clock of each connected member is ahead of the clock of this node, by name.
     public Map<String, Duration> clockOffsets() {
-        return durations(message.getClockOffsetsMsMap());
+        return durations(content.getClockOffsetsMsMap());
     }
 
     /// For how long this node has known that a member is absent, by name.
     public Map<String, Duration> absentFor() {
-        return durations(message.getAbsentForMsMap());
+        return durations(content.getAbsentForMsMap());
     }
 
     public Keys keys() {
-        return new Keys(message.getKeys());
+        return new Keys(content.getKeys());
     }
 
     /// Whether at least half of the members are absent, see [ServiceInstance#isPresumedHealthy].
@@ -52,48 +52,48 @@ public final class Health extends WrappedResult<HealthReport> {
     /// The keys of the node, and their limits.
     public static final class Keys extends WrappedResult<dev.rumor.proto.client.v2.KeyUsage> {
 
-        Keys(dev.rumor.proto.client.v2.KeyUsage message) {
-            super(message);
+        Keys(dev.rumor.proto.client.v2.KeyUsage content) {
+            super(content);
         }
 
         /// The number of keys, without deleted ones.
         public long count() {
-            return message.getCount();
+            return content.getCount();
         }
 
         /// The setting `--max-keys`.
         public long maxCount() {
-            return message.getMaxCount();
+            return content.getMaxCount();
         }
 
         /// The size of all keys and values, including deleted keys that the node still remembers.
         public long bytes() {
-            return message.getBytes();
+            return content.getBytes();
         }
 
         /// The setting `--max-keys-bytes`.
         public long maxBytes() {
-            return message.getMaxBytes();
+            return content.getMaxBytes();
         }
 
         /// The heap that the keys occupy. Large values occupy more than their size.
         public long memory() {
-            return message.getMemory();
+            return content.getMemory();
         }
 
         /// The node refuses writes that raise `memory` above this value.
         public long capacity() {
-            return message.getCapacity();
+            return content.getCapacity();
         }
 
         /// The member that has this capacity; can be the node itself.
         public String limitedBy() {
-            return message.getLimitedBy();
+            return content.getLimitedBy();
         }
 
         /// Empty unless the node cannot hold the keys of its cluster; then a sentence with the solution.
         public String problem() {
-            return message.getProblem();
+            return content.getProblem();
         }
     }
 

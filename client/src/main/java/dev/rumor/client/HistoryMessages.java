@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.client.v2.HistoryReply;
 import dev.rumor.proto.client.v2.HistoryRequest;
 import dev.rumor.proto.client.v2.HistoryWrite;
@@ -28,15 +29,18 @@ final class HistoryMessages {
     }
 
     static HistoryPage fromProtobuf(HistoryReply reply) {
-        return new HistoryPage(
-                reply.getWritesList().stream().map(HistoryMessages::entry).toList(),
-                reply.getNext(),
-                reply.hasBeginsMs() ? Optional.of(Instant.ofEpochMilli(reply.getBeginsMs())) : Optional.empty());
+        return new Contents.OfHistoryPage(
+                        reply.getWritesList().stream()
+                                .map(HistoryMessages::entry)
+                                .toList(),
+                        reply.getNext(),
+                        reply.hasBeginsMs() ? Optional.of(Instant.ofEpochMilli(reply.getBeginsMs())) : Optional.empty())
+                .result();
     }
 
     private static HistoryEntry entry(HistoryWrite write) {
         Author author = new Author(write.getAuthor(), write.getAuthorVerified());
-        return new HistoryEntry(
+        return new HistoryEntry(new Contents.OfHistoryEntry(
                 KeyMessages.fromProtobuf(
                         write.getValue(),
                         KeyAttributes.NONE
@@ -46,7 +50,7 @@ final class HistoryMessages {
                 write.hasAuthor() ? Optional.of(author) : Optional.empty(),
                 write.getMessage(),
                 write.getFollowsGap(),
-                write.getLost());
+                write.getLost()));
     }
 
     static RevertRequest.Builder toProtobuf(Revert revert, String message, Wait wait) {
@@ -63,18 +67,20 @@ final class HistoryMessages {
     }
 
     static RevertReport fromProtobuf(RevertReply reply, Wait wait) {
-        return new RevertReport(
-                new RevertPlan(reply.toBuilder()
-                        .clearWritten()
-                        .clearSkippedKeys()
-                        .clearSkippedCount()
-                        .clearSkippedUnnamed()
-                        .build()),
-                new RevertReport.Skipped(
-                        reply.getSkippedKeysList(), reply.getSkippedCount(), reply.getSkippedUnnamed()),
-                reply.hasWritten()
-                        ? Optional.of(RecordMessages.fromProtobuf(reply.getWritten(), wait))
-                        : Optional.empty());
+        return new Contents.OfRevertReport(
+                        new RevertPlan(reply.toBuilder()
+                                .clearWritten()
+                                .clearSkippedKeys()
+                                .clearSkippedCount()
+                                .clearSkippedUnnamed()
+                                .build()),
+                        new Contents.OfSkipped(
+                                        reply.getSkippedKeysList(), reply.getSkippedCount(), reply.getSkippedUnnamed())
+                                .result(),
+                        reply.hasWritten()
+                                ? Optional.of(RecordMessages.fromProtobuf(reply.getWritten(), wait))
+                                : Optional.empty())
+                .result();
     }
 
     static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {

@@ -20,9 +20,9 @@ public final class JobStatus extends WrappedResult<JobsReply.Job> {
 
         private final RecordId id;
 
-        Change(JobsReply.Change message) {
-            super(message);
-            this.id = new RecordId(message.getOrigin(), message.getNumber());
+        Change(JobsReply.Change content) {
+            super(content);
+            this.id = new RecordId(content.getOrigin(), content.getNumber());
         }
 
         public RecordId id() {
@@ -30,46 +30,46 @@ public final class JobStatus extends WrappedResult<JobsReply.Job> {
         }
 
         public Instant time() {
-            return Instant.ofEpochMilli(message.getTimeMs());
+            return Instant.ofEpochMilli(content.getTimeMs());
         }
 
         /// Empty if the write has none, or if the daemon does not have the write any more.
         public String message() {
-            return message.getMessage();
+            return content.getMessage();
         }
 
         /// Whether a rollout was still testing the write.
         public boolean isStaged() {
-            return message.getStaged();
+            return content.getStaged();
         }
     }
 
     private final Optional<Change> installed;
 
-    JobStatus(JobsReply.Job message) {
-        super(message);
-        this.installed = JobMessages.installed(message);
+    JobStatus(JobsReply.Job content) {
+        super(content);
+        this.installed = JobMessages.installed(content);
     }
 
     public String host() {
-        return message.getHost();
+        return content.getHost();
     }
 
     public String name() {
-        return message.getName();
+        return content.getName();
     }
 
     public String directory() {
-        return message.getDirectory();
+        return content.getDirectory();
     }
 
     public ConsumerStatus.State state() {
-        return ConsumerMessages.state(message.getState());
+        return ConsumerMessages.state(content.getState());
     }
 
     /// The state for people, such as `failing: check: the command ended with exit code 1`.
     public String description() {
-        return message.getDescription();
+        return content.getDescription();
     }
 
     /// Empty if the job has not reported a change, or if the client may not get all sources of the job.

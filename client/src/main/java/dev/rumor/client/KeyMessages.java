@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.wire.ScopeLimits;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ScopeReport;
@@ -63,14 +64,14 @@ final class KeyMessages {
     }
 
     static KeyValue fromProtobuf(dev.rumor.proto.client.v2.KeyValue value, KeyAttributes attributes) {
-        return new KeyValue(
+        return new KeyValue(new Contents.OfKeyValue(
                 value.getKey(),
                 value.hasValue() ? value.getValue().toByteArray() : null,
                 new RecordId(value.getOrigin(), value.getNumber()),
                 Instant.ofEpochMilli(value.getTimeMs()),
                 value.getExpiresMs() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(value.getExpiresMs())),
                 value.getWhileUp(),
-                attributes);
+                attributes));
     }
 
     static List<KeyEvent> fromProtobuf(WatchReply reply) {

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.UsageReply;
@@ -12,58 +13,52 @@ import org.jspecify.annotations.NullMarked;
 /// The clients that use a key or a prefix, on all members. Names of clients and texts of commands come from other
 /// programs, and can contain any character.
 @NullMarked
-public final class KeyUsage extends ResultValue {
+public final class KeyUsage extends WrappedResult<Contents.OfKeyUsage> {
 
-    private final String key;
-    private final boolean isPrefix;
-    private final List<Host> hosts;
-
-    KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
-        this.key = key;
-        this.isPrefix = isPrefix;
-        this.hosts = List.copyOf(hosts);
+    KeyUsage(Contents.OfKeyUsage content) {
+        super(content);
     }
 
     public String key() {
-        return key;
+        return content.key();
     }
 
     public boolean isPrefix() {
-        return isPrefix;
+        return content.isPrefix();
     }
 
     /// All members, also those without clients, sorted by name.
     public List<Host> hosts() {
-        return hosts;
+        return content.hosts();
     }
 
     /// Whether there can be no other clients than the listed ones.
     public boolean isComplete() {
-        return hosts.stream().allMatch(host -> host.state() == HostState.COMPLETE && !host.isTruncated());
+        return content.hosts().stream().allMatch(host -> host.state() == HostState.COMPLETE && !host.isTruncated());
     }
 
     public static final class Host extends WrappedResult<UsageReply.Host> {
 
-        Host(UsageReply.Host message) {
-            super(message);
+        Host(UsageReply.Host content) {
+            super(content);
         }
 
         public String name() {
-            return message.getName();
+            return content.getName();
         }
 
         public HostState state() {
-            return Labels.parse(message.getState(), HostState.INCOMPLETE);
+            return Labels.parse(content.getState(), HostState.INCOMPLETE);
         }
 
         /// Failed commands first, then the strongest kinds.
         public List<Client> clients() {
-            return message.getClientsList().stream().map(Client::new).toList();
+            return content.getClientsList().stream().map(Client::new).toList();
         }
 
         /// Whether the member has more clients than fit into its answer.
         public boolean isTruncated() {
-            return message.getTruncated();
+            return content.getTruncated();
         }
     }
 
@@ -93,45 +88,45 @@ public final class KeyUsage extends ResultValue {
     /// One use of a key or a prefix.
     public static final class Client extends WrappedResult<UsageReply.Client> {
 
-        Client(UsageReply.Client message) {
-            super(message);
+        Client(UsageReply.Client content) {
+            super(content);
         }
 
         /// The name of the token or certificate, otherwise the name that the client states.
         public String name() {
-            return message.getName();
+            return content.getName();
         }
 
         /// The key or prefix that the client reads, which can be wider than that of the question.
         public String key() {
-            return message.getKey();
+            return content.getKey();
         }
 
         public boolean isPrefix() {
-            return message.getPrefix();
+            return content.getPrefix();
         }
 
         public Kind kind() {
-            return Labels.parse(message.getKind(), Kind.READ);
+            return Labels.parse(content.getKind(), Kind.READ);
         }
 
         public Instant lastRead() {
-            return Instant.ofEpochMilli(message.getLastReadMs());
+            return Instant.ofEpochMilli(content.getLastReadMs());
         }
 
         /// The id of the write that the client has received, for a prefix the newest one. Empty if there was no value,
         /// or if the member does not know it.
         public String write() {
-            return message.getWrite();
+            return content.getWrite();
         }
 
         public Received received() {
-            return Labels.parse(message.getReceived(), Received.UNKNOWN);
+            return Labels.parse(content.getReceived(), Received.UNKNOWN);
         }
 
         /// Present for [Kind#COMMAND], and for an hour after a watcher has ended with a failure.
         public Optional<Command> command() {
-            return message.hasCommand() ? Optional.of(new Command(message.getCommand())) : Optional.empty();
+            return content.hasCommand() ? Optional.of(new Command(content.getCommand())) : Optional.empty();
         }
     }
 
@@ -166,32 +161,32 @@ public final class KeyUsage extends ResultValue {
     /// The command of a watcher.
     public static final class Command extends WrappedResult<UsageReply.Command> {
 
-        Command(UsageReply.Command message) {
-            super(message);
+        Command(UsageReply.Command content) {
+            super(content);
         }
 
         public String program() {
-            return message.getProgram();
+            return content.getProgram();
         }
 
         public CommandState state() {
-            return Labels.parse(message.getState(), CommandState.PENDING);
+            return Labels.parse(content.getState(), CommandState.PENDING);
         }
 
         /// Why the command has failed. A failure with staged values stays here for an hour, also if the command has
         /// applied the stable values again.
         public String reason() {
-            return message.getReason();
+            return content.getReason();
         }
 
         /// The last lines of a failed command; empty if they are hidden.
         public String output() {
-            return message.getOutput();
+            return content.getOutput();
         }
 
         /// Whether there is output that the asking client may not see.
         public boolean isOutputHidden() {
-            return message.getOutputHidden();
+            return content.getOutputHidden();
         }
     }
 
@@ -207,10 +202,5 @@ public final class KeyUsage extends ResultValue {
 
     private static String labelOf(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
-    }
-
-    @Override
-    List<Object> content() {
-        return List.of(key, isPrefix, hosts);
     }
 }

@@ -9,41 +9,41 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Member extends WrappedResult<dev.rumor.proto.client.v2.Member> {
 
-    Member(dev.rumor.proto.client.v2.Member message) {
-        super(message);
+    Member(dev.rumor.proto.client.v2.Member content) {
+        super(content);
     }
 
     public String name() {
-        return message.getName();
+        return content.getName();
     }
 
     /// `joining` (the member does not have all records yet) or `active`.
     public String state() {
-        return message.getState();
+        return content.getState();
     }
 
     /// `self`, `connected`, `indirect` (connected to other members), or `absent` (not reachable by any member).
     public String reachability() {
-        return message.getReachability();
+        return content.getReachability();
     }
 
     /// Whether the member loses its records when it stops.
     public boolean ephemeral() {
-        return message.getEphemeral();
+        return content.getEphemeral();
     }
 
     /// When the member joined the cluster.
     public Instant joined() {
-        return Instant.ofEpochMilli(message.getJoinedMs());
+        return Instant.ofEpochMilli(content.getJoinedMs());
     }
 
     /// The addresses that other members connect to, each as `host:port`.
     public List<String> addresses() {
-        return message.getAddressesList();
+        return content.getAddressesList();
     }
 
     /// The version of Rumor that the member runs.
     public String version() {
-        return message.getVersion();
+        return content.getVersion();
     }
 }

@@ -12,47 +12,47 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class MemberDiagnosis extends WrappedResult<DiagnosisReply> {
 
-    MemberDiagnosis(DiagnosisReply message) {
-        super(message);
+    MemberDiagnosis(DiagnosisReply content) {
+        super(content);
     }
 
     public Member member() {
-        return new Member(message.getMember());
+        return new Member(content.getMember());
     }
 
     /// Whether the member is unreachable, but not absent yet.
     public boolean suspected() {
-        return message.getSuspected();
+        return content.getSuspected();
     }
 
     /// How often the member was absent recently.
     public int recentAbsences() {
-        return message.getRecentAbsences();
+        return content.getRecentAbsences();
     }
 
     /// How long a flapping member that is reachable again remains absent, or zero.
     public Duration heldAbsent() {
-        return Duration.ofMillis(message.getHeldAbsentMs());
+        return Duration.ofMillis(content.getHeldAbsentMs());
     }
 
     /// The reachable members that hear the member, have lost it or cannot connect to it, ordered by name.
     public List<Observer> observers() {
-        return message.getObserversList().stream().map(Observer::new).toList();
+        return content.getObserversList().stream().map(Observer::new).toList();
     }
 
     /// The last changes that the node has seen since its start, the oldest one first.
     public List<Change> changes() {
-        return message.getChangesList().stream().map(Change::new).toList();
+        return content.getChangesList().stream().map(Change::new).toList();
     }
 
     /// All broken links that the node knows, including those between other members.
     public List<BrokenLink> brokenLinks() {
-        return message.getBrokenLinksList().stream().map(BrokenLink::new).toList();
+        return content.getBrokenLinksList().stream().map(BrokenLink::new).toList();
     }
 
     /// The names of all members that were absent several times recently.
     public List<String> flappingMembers() {
-        return message.getFlappingMembersList();
+        return content.getFlappingMembersList();
     }
 
     /// Whether the member was absent several times recently.
@@ -62,30 +62,30 @@ public final class MemberDiagnosis extends WrappedResult<DiagnosisReply> {
 
     public static final class Observer extends WrappedResult<DiagnosisReply.Observer> {
 
-        Observer(DiagnosisReply.Observer message) {
-            super(message);
+        Observer(DiagnosisReply.Observer content) {
+            super(content);
         }
 
         public String name() {
-            return message.getName();
+            return content.getName();
         }
 
         /// `heard`, `lost` (the heartbeats have ended), or `broken` (the observer cannot connect to the member, but
         /// other members can).
         public String state() {
-            return message.getState();
+            return content.getState();
         }
 
         /// Empty if never. Another node reports only changes, so this is the current time while it hears the member.
         public Optional<Instant> lastHeard() {
-            return Optional.of(message.getHeardMs())
+            return Optional.of(content.getHeardMs())
                     .filter(millis -> millis > 0)
                     .map(Instant::ofEpochMilli);
         }
 
         /// Empty if it is unknown. The value of another node is that of its last report.
         public Optional<Duration> roundTrip() {
-            return Optional.of(message.getRoundTripUs())
+            return Optional.of(content.getRoundTripUs())
                     .filter(micros -> micros > 0)
                     .map(micros -> Duration.ofNanos(micros * 1_000L));
         }
@@ -93,34 +93,34 @@ public final class MemberDiagnosis extends WrappedResult<DiagnosisReply> {
 
     public static final class Change extends WrappedResult<DiagnosisReply.Change> {
 
-        Change(DiagnosisReply.Change message) {
-            super(message);
+        Change(DiagnosisReply.Change content) {
+            super(content);
         }
 
         public Instant time() {
-            return Instant.ofEpochMilli(message.getTimeMs());
+            return Instant.ofEpochMilli(content.getTimeMs());
         }
 
         /// `unreachable` (the member is suspected), `stopped` (the same, after it has announced its stop), `reachable`
         /// (the suspicion has ended), `absent`, or `present` (the absence has ended).
         public String kind() {
-            return message.getKind();
+            return content.getKind();
         }
     }
 
     /// The names of two reachable members that cannot connect to each other.
     public static final class BrokenLink extends WrappedResult<DiagnosisReply.BrokenLink> {
 
-        BrokenLink(DiagnosisReply.BrokenLink message) {
-            super(message);
+        BrokenLink(DiagnosisReply.BrokenLink content) {
+            super(content);
         }
 
         public String one() {
-            return message.getOne();
+            return content.getOne();
         }
 
         public String other() {
-            return message.getOther();
+            return content.getOther();
         }
     }
 }

@@ -12,29 +12,29 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class MemberFault extends WrappedResult<FaultReport> {
 
-    MemberFault(FaultReport message) {
-        super(message);
+    MemberFault(FaultReport content) {
+        super(content);
     }
 
     /// The name of the member.
     public String member() {
-        return message.getMember();
+        return content.getMember();
     }
 
     /// `full`, `hanging`, `read-only` or `failing`; empty if the disk works.
     public String disk() {
-        return message.getDisk();
+        return content.getDisk();
     }
 
     /// Whether the member cannot hold the keys of its cluster.
     public boolean tooSmall() {
-        return message.getTooSmall();
+        return content.getTooSmall();
     }
 
     /// For how long the member has been unable to store or apply some record; zero if it lacks none, and empty if it
     /// has not stated this.
     public Optional<Duration> behind() {
-        return message.hasBehindMs() ? Optional.of(Duration.ofMillis(message.getBehindMs())) : Optional.empty();
+        return content.hasBehindMs() ? Optional.of(Duration.ofMillis(content.getBehindMs())) : Optional.empty();
     }
 
     /// The cause for people, such as `disk full` or `too small`.

@@ -1,44 +1,35 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
+import dev.rumor.client.internal.WrappedResult;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// Which active members have stored a record, as far as the node knows.
 @NullMarked
-public final class Receipts extends ResultValue {
+public final class Receipts extends WrappedResult<Contents.OfReceipts> {
 
-    private final int stored;
-    private final int active;
-    private final List<String> missing;
-
-    Receipts(int stored, int active, List<String> missing) {
-        this.stored = stored;
-        this.active = active;
-        this.missing = missing;
+    Receipts(Contents.OfReceipts content) {
+        super(content);
     }
 
     /// The number of active members that have stored the record.
     public int stored() {
-        return stored;
+        return content.stored();
     }
 
     /// The number of all active members.
     public int active() {
-        return active;
+        return content.active();
     }
 
     /// The names of the active members that have not stored the record; in a large cluster, only the first 1,000.
     public List<String> missing() {
-        return missing;
+        return content.missing();
     }
 
     /// Whether all active members have stored the record.
     public boolean isComplete() {
-        return stored >= active;
-    }
-
-    @Override
-    List<Object> content() {
-        return List.of(stored, active, missing);
+        return content.stored() >= content.active();
     }
 }

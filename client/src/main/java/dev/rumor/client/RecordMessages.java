@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.Gap;
@@ -51,11 +52,11 @@ final class RecordMessages {
 
     /// @param wait the wait of the request
     static Acknowledgement fromProtobuf(BroadcastReply reply, Wait wait) {
-        return new Acknowledgement(
+        return new Acknowledgement(new Contents.OfAcknowledgement(
                 new RecordId(reply.getOrigin(), reply.getFirst()),
                 reply.getCount(),
                 wait.isLocal() || reply.getReached(),
-                reply.hasReceipts() ? Optional.of(fromProtobuf(reply.getReceipts())) : Optional.empty());
+                reply.hasReceipts() ? Optional.of(fromProtobuf(reply.getReceipts())) : Optional.empty()));
     }
 
     static ReceiptsRequest toProtobuf(RecordId record) {
@@ -66,7 +67,8 @@ final class RecordMessages {
     }
 
     static Receipts fromProtobuf(ReceiptsReply reply) {
-        return new Receipts(reply.getStored(), reply.getActive(), List.copyOf(reply.getMissingList()));
+        return new Contents.OfReceipts(reply.getStored(), reply.getActive(), List.copyOf(reply.getMissingList()))
+                .result();
     }
 
     /// The records and the gap, with empty cursors; see [dev.rumor.client.internal.ReadEvents#pass].
@@ -86,12 +88,12 @@ final class RecordMessages {
     }
 
     private static ReceivedRecord fromProtobuf(ReadRecord record, String originKey) {
-        return new ReceivedRecord(
+        return new ReceivedRecord(new Contents.OfReceivedRecord(
                 new RecordId(record.getOrigin(), record.getNumber()),
                 record.getTopic(),
                 record.getPayload().toByteArray(),
                 Instant.ofEpochMilli(record.getTimeMs()),
-                originKey);
+                originKey));
     }
 
     private static RecordRange fromProtobuf(Gap gap, String originKey) {

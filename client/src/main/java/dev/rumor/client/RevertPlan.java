@@ -13,53 +13,53 @@ public final class RevertPlan extends WrappedResult<RevertReply> {
 
     public static final int MAX_STEPS = 1_000;
 
-    RevertPlan(RevertReply message) {
-        super(message);
+    RevertPlan(RevertReply content) {
+        super(content);
     }
 
     /// Changes with any of the steps, see [Revert#plan].
     public String id() {
-        return message.getPlan();
+        return content.getPlan();
     }
 
     /// The first [#MAX_STEPS] changes, sorted by key.
     public List<Step> steps() {
-        return message.getStepsList().stream().map(Step::new).toList();
+        return content.getStepsList().stream().map(Step::new).toList();
     }
 
     /// The number of all changes; 0 if the keys already have the earlier values.
     public int changes() {
-        return message.getChanges();
+        return content.getChanges();
     }
 
     /// How many of the changes delete a key.
     public int deletions() {
-        return message.getDeletions();
+        return content.getDeletions();
     }
 
     /// How many records the changes need.
     public int records() {
-        return message.getRecords();
+        return content.getRecords();
     }
 
     public static final class Step extends WrappedResult<RevertStep> {
 
-        Step(RevertStep message) {
-            super(message);
+        Step(RevertStep content) {
+            super(content);
         }
 
         public String key() {
-            return message.getKey();
+            return content.getKey();
         }
 
         /// The value that is replaced; empty if the key does not exist.
         public Optional<RecordId> current() {
-            return Optional.of(message.getCurrent()).filter(id -> !id.isEmpty()).map(RecordId::parse);
+            return Optional.of(content.getCurrent()).filter(id -> !id.isEmpty()).map(RecordId::parse);
         }
 
         /// The write whose value returns; empty if the key is deleted.
         public Optional<RecordId> restored() {
-            return Optional.of(message.getRestored())
+            return Optional.of(content.getRestored())
                     .filter(id -> !id.isEmpty())
                     .map(RecordId::parse);
         }

@@ -8,21 +8,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RevertProgress extends WrappedResult<RevertProgressReply> {
 
-    RevertProgress(RevertProgressReply message) {
-        super(message);
+    RevertProgress(RevertProgressReply content) {
+        super(content);
     }
 
     public boolean isWritten() {
-        return message.getWritten();
+        return content.getWritten();
     }
 
     /// The number of keys that this step has compared or written.
     public int keys() {
-        return message.getKeys();
+        return content.getKeys();
     }
 
     /// The size of the values that these keys get.
     public long bytes() {
-        return message.getValueBytes();
+        return content.getValueBytes();
     }
 }

@@ -1,76 +1,56 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
+import dev.rumor.client.internal.WrappedResult;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The result of a [Revert] that may leave out keys, or of its dry run.
 @NullMarked
-public final class RevertReport extends ResultValue {
+public final class RevertReport extends WrappedResult<Contents.OfRevertReport> {
 
-    private final RevertPlan plan;
-    private final Skipped skipped;
-    private final Optional<Acknowledgement> acknowledgement;
-
-    RevertReport(RevertPlan plan, Skipped skipped, Optional<Acknowledgement> acknowledgement) {
-        this.plan = plan;
-        this.skipped = skipped;
-        this.acknowledgement = acknowledgement;
+    RevertReport(Contents.OfRevertReport content) {
+        super(content);
     }
 
     public RevertPlan plan() {
-        return plan;
+        return content.plan();
     }
 
     public Skipped skipped() {
-        return skipped;
+        return content.skipped();
     }
 
     /// That of the last record; empty if nothing was written.
     public Optional<Acknowledgement> acknowledgement() {
-        return acknowledgement;
+        return content.acknowledgement();
     }
 
     /// The keys that remain as they are, because their state at the time is unknown.
-    public static final class Skipped extends ResultValue {
+    public static final class Skipped extends WrappedResult<Contents.OfSkipped> {
 
-        private final List<String> keys;
-        private final int count;
-        private final boolean hasUnnamed;
-
-        Skipped(List<String> keys, int count, boolean hasUnnamed) {
-            this.keys = List.copyOf(keys);
-            this.count = count;
-            this.hasUnnamed = hasUnnamed;
+        Skipped(Contents.OfSkipped content) {
+            super(content);
         }
 
         /// The first [RevertPlan#MAX_STEPS] keys, sorted.
         public List<String> keys() {
-            return keys;
+            return content.keys();
         }
 
         /// The number of all keys whose names are known.
         public int count() {
-            return count;
+            return content.count();
         }
 
         /// Whether the node may also have lost the names of keys that were deleted since the time.
         public boolean hasUnnamed() {
-            return hasUnnamed;
+            return content.hasUnnamed();
         }
 
         public boolean isEmpty() {
-            return count == 0 && !hasUnnamed;
+            return content.count() == 0 && !content.hasUnnamed();
         }
-
-        @Override
-        List<Object> content() {
-            return List.of(keys, count, hasUnnamed);
-        }
-    }
-
-    @Override
-    List<Object> content() {
-        return List.of(plan, skipped, acknowledgement);
     }
 }

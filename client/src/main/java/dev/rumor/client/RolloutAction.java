@@ -27,8 +27,8 @@ public final class RolloutAction extends WrappedResult<RolloutInfo.Action> {
 
     private final Kind kind;
 
-    private RolloutAction(Kind kind, RolloutInfo.Action message) {
-        super(message);
+    private RolloutAction(Kind kind, RolloutInfo.Action content) {
+        super(content);
         this.kind = kind;
     }
 
@@ -45,14 +45,14 @@ public final class RolloutAction extends WrappedResult<RolloutInfo.Action> {
 
     /// Empty if it is not known.
     public Optional<Author> author() {
-        return message.hasAuthor()
-                ? Optional.of(new Author(message.getAuthor(), message.getVerified()))
+        return content.hasAuthor()
+                ? Optional.of(new Author(content.getAuthor(), content.getVerified()))
                 : Optional.empty();
     }
 
     /// From the clock of the member that has accepted the request.
     public Instant time() {
-        return Instant.ofEpochMilli(message.getTimeMs());
+        return Instant.ofEpochMilli(content.getTimeMs());
     }
 
     @Override

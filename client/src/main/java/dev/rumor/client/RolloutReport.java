@@ -95,18 +95,18 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
         private final HostState state;
 
-        private Host(RolloutInfo.Host message) {
-            super(message);
-            this.state = Labels.parseInRollout(HostState.values(), message.getState(), "state of a host");
+        private Host(RolloutInfo.Host content) {
+            super(content);
+            this.state = Labels.parseInRollout(HostState.values(), content.getState(), "state of a host");
         }
 
         public String name() {
-            return message.getName();
+            return content.getName();
         }
 
         /// The index of the first stage that selects this member.
         public int stage() {
-            return message.getStage();
+            return content.getStage();
         }
 
         public HostState state() {
@@ -115,16 +115,16 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
         /// Why the member has failed or is not awaited, or that it became healthy without a gate; otherwise empty.
         public String reason() {
-            return message.getReason();
+            return content.getReason();
         }
 
         /// See [RolloutReport#reasonWithoutOutput].
         public String reasonWithoutOutput() {
-            return message.hasReasonWithoutOutput() ? message.getReasonWithoutOutput() : reason();
+            return content.hasReasonWithoutOutput() ? content.getReasonWithoutOutput() : reason();
         }
 
         public Role role() {
-            return message.getHasStoppedJob() ? Role.STOPPED : Labels.parse(message.getRole(), Role.UNKNOWN);
+            return content.getHasStoppedJob() ? Role.STOPPED : Labels.parse(content.getRole(), Role.UNKNOWN);
         }
 
         @Override
@@ -136,22 +136,22 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
     /// The terms that a deployment adds to a rollout.
     public static final class Deployment extends WrappedResult<RolloutInfo.Deployment> {
 
-        private Deployment(RolloutInfo.Deployment message) {
-            super(message);
+        private Deployment(RolloutInfo.Deployment content) {
+            super(content);
         }
 
         public boolean allowsUntested() {
-            return message.getAllowUntested();
+            return content.getAllowUntested();
         }
 
         /// When the daemon aborts the deployment.
         public Instant deadline() {
-            return Instant.ofEpochMilli(message.getDeadlineMs());
+            return Instant.ofEpochMilli(content.getDeadlineMs());
         }
 
         /// The numbers of the stages after which the deployment waits for an approval, from 1.
         public List<Integer> approvals() {
-            return message.getApproveAfterList();
+            return content.getApproveAfterList();
         }
     }
 
@@ -161,14 +161,14 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
     private final Map<String, Coverage> coverage;
 
     /// @throws IllegalArgumentException if the message is invalid
-    RolloutReport(RolloutInfo message) {
-        super(message);
-        this.state = Labels.parseInRollout(State.values(), message.getState(), "state");
-        this.stages = message.getPlan().getStagesList().stream()
+    RolloutReport(RolloutInfo content) {
+        super(content);
+        this.state = Labels.parseInRollout(State.values(), content.getState(), "state");
+        this.stages = content.getPlan().getStagesList().stream()
                 .map(RolloutStage::parse)
                 .toList();
-        this.hosts = message.getHostsList().stream().map(Host::new).toList();
-        this.coverage = message.getCoverageMap().entrySet().stream()
+        this.hosts = content.getHostsList().stream().map(Host::new).toList();
+        this.coverage = content.getCoverageMap().entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey, each -> Labels.parse(each.getValue(), Coverage.UNKNOWN)));
     }
@@ -176,37 +176,37 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
     // --- the plan
 
     public String id() {
-        return message.getId();
+        return content.getId();
     }
 
     /// Empty if it is not known.
     public String author() {
-        return message.getAuthor();
+        return content.getAuthor();
     }
 
     /// Whether the author is the name of a token or certificate.
     public boolean isAuthorVerified() {
-        return message.getAuthorVerified();
+        return content.getAuthorVerified();
     }
 
     public String message() {
-        return message.getPlan().getMessage();
+        return content.getPlan().getMessage();
     }
 
     public Instant started() {
-        return Instant.ofEpochMilli(message.getStartedMs());
+        return Instant.ofEpochMilli(content.getStartedMs());
     }
 
     /// The changes of the keys that the client may get. Each call copies the values.
     public List<KeyChange> changes() {
-        return message.getPlan().getChangesList().stream()
+        return content.getPlan().getChangesList().stream()
                 .map(KeyMessages::fromProtobuf)
                 .toList();
     }
 
     /// The keys of [#changes].
     public List<String> keys() {
-        return message.getPlan().getChangesList().stream()
+        return content.getPlan().getChangesList().stream()
                 .map(each -> each.getKey())
                 .toList();
     }
@@ -214,7 +214,7 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
     /// The number of the other keys. Unless it is zero, the message and the details of failures are hidden too,
     /// because they can quote a value.
     public int hiddenKeys() {
-        return message.getHiddenKeys();
+        return content.getHiddenKeys();
     }
 
     public List<RolloutStage> stages() {
@@ -222,28 +222,28 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
     }
 
     public Duration soak() {
-        return Duration.ofMillis(message.getPlan().getSoakMs());
+        return Duration.ofMillis(content.getPlan().getSoakMs());
     }
 
     /// How many selected members may stay silent without pausing the rollout.
     public int tolerated() {
-        return message.getPlan().getTolerated();
+        return content.getPlan().getTolerated();
     }
 
     /// The services that the plan has named.
     public List<String> services() {
-        return message.getServicesList();
+        return content.getServicesList();
     }
 
     /// Empty for a plain rollout.
     public Optional<Deployment> deployment() {
-        return message.hasDeployment() ? Optional.of(new Deployment(message.getDeployment())) : Optional.empty();
+        return content.hasDeployment() ? Optional.of(new Deployment(content.getDeployment())) : Optional.empty();
     }
 
     /// Whether a selected member had a passing check at the start, or was the starting member and had a
     /// `watch --exec`. Such a command on another member is a gate too, but is not known in advance.
     public boolean hasGates() {
-        return message.getHasGates();
+        return content.getHasGates();
     }
 
     // --- the progress
@@ -254,22 +254,22 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
     /// Why the rollout is paused or has ended; may be empty.
     public String reason() {
-        return message.getReason();
+        return content.getReason();
     }
 
     /// The reason without the output of a failed gate, which can quote any value that the program of the gate reads.
     public String reasonWithoutOutput() {
-        return message.hasReasonWithoutOutput() ? message.getReasonWithoutOutput() : reason();
+        return content.hasReasonWithoutOutput() ? content.getReasonWithoutOutput() : reason();
     }
 
     /// The index of the current or last stage in [#stages], from 0.
     public int stage() {
-        return message.getStage();
+        return content.getStage();
     }
 
     /// The member that begins the next stage.
     public String advancingMember() {
-        return message.getAdvancingMember();
+        return content.getAdvancingMember();
     }
 
     /// All selected members, sorted by stage and name.
@@ -284,35 +284,35 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
     /// Completes the words "waiting for"; empty after the end.
     public String waitingFor() {
-        return message.getWaitingFor();
+        return content.getWaitingFor();
     }
 
     /// Whether the rollout is paused until a client approves the current stage.
     public boolean awaitsApproval() {
-        return message.getAwaitsApproval();
+        return content.getAwaitsApproval();
     }
 
     /// The soak time that the current and the later stages still need.
     public Duration remaining() {
-        return Duration.ofMillis(message.getRemainingMs());
+        return Duration.ofMillis(content.getRemainingMs());
     }
 
     /// The requests with which clients have changed the rollout, the oldest first.
     public List<RolloutAction> actions() {
-        return message.getActionsList().stream().flatMap(RolloutAction::of).toList();
+        return content.getActionsList().stream().flatMap(RolloutAction::of).toList();
     }
 
     /// Whether the reports differ in more than the remaining time.
     public boolean hasChangedSince(RolloutReport earlier) {
-        return !earlier.message.equals(message.toBuilder()
-                .setRemainingMs(earlier.message.getRemainingMs())
+        return !earlier.content.equals(content.toBuilder()
+                .setRemainingMs(earlier.content.getRemainingMs())
                 .build());
     }
 
     // --- the result
 
     public Optional<Instant> ended() {
-        return message.hasEndedMs() ? Optional.of(Instant.ofEpochMilli(message.getEndedMs())) : Optional.empty();
+        return content.hasEndedMs() ? Optional.of(Instant.ofEpochMilli(content.getEndedMs())) : Optional.empty();
     }
 
     /// Whether the rollout has completed. A deployment must also have tested each key that has users, unless its
@@ -325,7 +325,7 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
     /// Whether the deadline has passed while the deployment waited for a program to read a value.
     public boolean hasMissedRead() {
-        return message.getMissedRead();
+        return content.getMissedRead();
     }
 
     /// Whether a client has restored the previous values. The state remains `COMPLETED`.
@@ -348,7 +348,7 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
     /// The number of keys that are [Coverage#UNTESTED], including hidden ones.
     public int untestedKeys() {
-        return message.getUntestedKeys();
+        return content.getUntestedKeys();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.consumers.ValueWatch;
 import dev.rumor.client.internal.ClientEnvironment;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.OriginVerification;
@@ -445,8 +446,10 @@ public final class RumorClient implements AutoCloseable {
         request.getBroadcastBuilder()
                 .setHandledWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
         BroadcastReply reply = request(request, within, AnsweredCase.BROADCAST).getBroadcast();
-        return new Handling(
-                new RecordId(reply.getOrigin(), reply.getFirst()), ConsumerMessages.fromProtobuf(reply.getHandling()));
+        return new Contents.OfHandling(
+                        new RecordId(reply.getOrigin(), reply.getFirst()),
+                        ConsumerMessages.fromProtobuf(reply.getHandling()))
+                .result();
     }
 
     /// Asks the members for the results of a record. Consumers that began later are left out.
@@ -481,7 +484,7 @@ public final class RumorClient implements AutoCloseable {
                         asked.setOrigin(Arguments.required(id, "id").origin()).setNumber(id.number()));
         Duration limit = RequestLimits.MAX_WAIT.plusMillis(asked.getWithinMs());
         ClientReply reply = request(request, limit, AnsweredCase.HANDLING);
-        return new Handling(id, ConsumerMessages.fromProtobuf(reply.getHandling()));
+        return new Contents.OfHandling(id, ConsumerMessages.fromProtobuf(reply.getHandling())).result();
     }
 
     /// Returns the consumers of the topics that this client may read or write, sorted by host and name.
@@ -870,9 +873,10 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setPurge(HistoryMessages.purgeRequest(key, "", wait).setDeleteBroadcasts(deleteBroadcasts));
         WriteReply reply = request(request, wait.within(), AnsweredCase.WRITE).getWrite();
-        return new Purged(
-                RecordMessages.fromProtobuf(reply.getWritten(), wait),
-                reply.getErasure().getRemainsInList());
+        return new Contents.OfPurged(
+                        RecordMessages.fromProtobuf(reply.getWritten(), wait),
+                        reply.getErasure().getRemainsInList())
+                .result();
     }
 
     // --- services
@@ -1030,10 +1034,13 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getUsageBuilder().setKey(Arguments.required(key, "key")).setPrefix(isPrefix);
         ClientReply reply = clusterRequest(request, AnsweredCase.USAGE);
-        return new KeyUsage(
-                key,
-                isPrefix,
-                reply.getUsage().getHostsList().stream().map(KeyUsage.Host::new).toList());
+        return new Contents.OfKeyUsage(
+                        key,
+                        isPrefix,
+                        reply.getUsage().getHostsList().stream()
+                                .map(KeyUsage.Host::new)
+                                .toList())
+                .result();
     }
 
     /// Makes the members forget that a client has read a key or a prefix, until it reads again. Returns the members

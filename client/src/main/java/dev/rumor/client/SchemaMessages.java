@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.client.v2.SchemaReply;
 import dev.rumor.proto.client.v2.SchemaRequest;
 import dev.rumor.proto.client.v2.SchemaSpec;
@@ -32,13 +33,14 @@ final class SchemaMessages {
     }
 
     static SchemaReport report(SchemaReply reply, Wait wait) {
-        return new SchemaReport(
-                RecordMessages.fromProtobuf(reply.getWritten(), wait),
-                reply.getChecked(),
-                reply.getUnchecked(),
-                reply.getInvalid(),
-                reply.getViolationsList().stream()
-                        .map(SchemaReport.Violation::new)
-                        .toList());
+        return new Contents.OfSchemaReport(
+                        RecordMessages.fromProtobuf(reply.getWritten(), wait),
+                        reply.getChecked(),
+                        reply.getUnchecked(),
+                        reply.getInvalid(),
+                        reply.getViolationsList().stream()
+                                .map(SchemaReport.Violation::new)
+                                .toList())
+                .result();
     }
 }

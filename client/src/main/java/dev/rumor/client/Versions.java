@@ -9,24 +9,24 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Versions extends WrappedResult<VersionsReply> {
 
-    Versions(VersionsReply message) {
-        super(message);
+    Versions(VersionsReply content) {
+        super(content);
     }
 
     /// The version of Rumor that the node runs, for example `0.8.0`.
     public String daemon() {
-        return message.getDaemon();
+        return content.getDaemon();
     }
 
     /// The release whose features the cluster can use, for example `0.7`. It rises when all members allow this, and
     /// never falls.
     public String cluster() {
-        return message.getCluster();
+        return content.getCluster();
     }
 
     /// The names of the members that keep the cluster version below that of the newest member, because they run an
     /// older release or have the setting `max-cluster-version`.
     public List<String> heldBackBy() {
-        return message.getHeldBackByList();
+        return content.getHeldBackByList();
     }
 }

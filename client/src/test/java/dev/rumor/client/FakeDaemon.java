@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.UnknownNodeException;
 import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.BroadcastReply;
@@ -306,7 +307,7 @@ public final class FakeDaemon implements AutoCloseable {
     }
 
     public static ReceivedRecord received(RecordId id, String topic, byte[] payload, Instant time, String originKey) {
-        return new ReceivedRecord(id, topic, payload, time, originKey);
+        return new Contents.OfReceivedRecord(id, topic, payload, time, originKey).result();
     }
 
     public static ClientReply.Builder batch(ReadRecord record) {

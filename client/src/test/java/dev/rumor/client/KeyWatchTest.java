@@ -1,9 +1,9 @@
 package dev.rumor.client;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.WATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.internal.Contents;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,14 +16,15 @@ import org.junit.jupiter.api.Test;
 /// A watch loses its connection after the first reply.
 class KeyWatchTest {
 
-    private static final KeyEvent CHANGE = new KeyEvent.Changed(RESULTS.value(
-            "k",
-            new byte[1],
-            new RecordId(FakeDaemon.ORIGIN, 1),
-            Instant.EPOCH,
-            Optional.empty(),
-            false,
-            KeyAttributes.NONE));
+    private static final KeyEvent CHANGE = new KeyEvent.Changed(new Contents.OfKeyValue(
+                    "k",
+                    new byte[1],
+                    new RecordId(FakeDaemon.ORIGIN, 1),
+                    Instant.EPOCH,
+                    Optional.empty(),
+                    false,
+                    KeyAttributes.NONE)
+            .result());
     private static final KeyEvent RESET = new KeyEvent.Reset();
     private static final KeyEvent END = new KeyEvent.Live("end");
 

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import dev.rumor.client.RumorException.Kind;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.MembersReply;
@@ -77,7 +78,7 @@ class RumorClientTest {
             assertThat(result.first()).hasToString("n1~00000a/000000000001");
             assertThat(result.reached()).isFalse();
             assertThat(result.missing()).containsExactly("n2");
-            assertThat(result.receipts()).contains(new Receipts(1, 2, List.of("n2")));
+            assertThat(result.receipts()).contains(new Contents.OfReceipts(1, 2, List.of("n2")).result());
             assertThat(client.broadcastAsync("", List.of(bytes("two"))).join().reached())
                     .as("a broadcast without a wait")
                     .isTrue();
@@ -118,7 +119,8 @@ class RumorClientTest {
             connection.reply(request, ClientReply.newBuilder().setReceipts(receipts(1, 2, "n2")));
         });
         try (RumorClient client = connect(LONG_TIMEOUT)) {
-            assertThat(client.receipts(new RecordId(ORIGIN, 42))).isEqualTo(new Receipts(1, 2, List.of("n2")));
+            assertThat(client.receipts(new RecordId(ORIGIN, 42)))
+                    .isEqualTo(new Contents.OfReceipts(1, 2, List.of("n2")).result());
         }
     }
 

@@ -1,12 +1,11 @@
 package dev.rumor.dns;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.internal.Contents;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,7 +88,9 @@ record SampleCatalog(
     }
 
     static CatalogMember member(String name, String address) {
-        return RESULTS.catalogMember(name, name, address, 7400, "0.3.0", Map.of(), false, List.of(), Instant.EPOCH);
+        return new Contents.OfCatalogMember(
+                        name, name, address, 7400, "0.3.0", Map.of(), false, List.of(), Instant.EPOCH)
+                .result();
     }
 
     static ServiceDefinition at(String name, String address) {
@@ -101,7 +102,7 @@ record SampleCatalog(
     }
 
     private static ServiceInstance instance(CatalogMember member, ServiceDefinition definition, CheckStatus status) {
-        return RESULTS.instance(member, definition, List.of(), status, Instant.EPOCH);
+        return new Contents.OfServiceInstance(member, definition, List.of(), status, Instant.EPOCH).result();
     }
 
     @Override

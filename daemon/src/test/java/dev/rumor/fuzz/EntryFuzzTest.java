@@ -1,6 +1,5 @@
 package dev.rumor.fuzz;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +18,7 @@ import dev.rumor.client.TaggedAddress;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.ServiceJson;
 import dev.rumor.client.security.Rights;
@@ -151,7 +151,7 @@ class EntryFuzzTest {
     }
 
     private static CheckState state(String kind) {
-        return RESULTS.check("up", "Up", kind, CheckStatus.WARNING, "notes", "output", "web-1");
+        return new Contents.OfCheckState("up", "Up", kind, CheckStatus.WARNING, "notes", "output", "web-1").result();
     }
 
     private static Registration.Check check(String kind, CheckDefinition definition) {

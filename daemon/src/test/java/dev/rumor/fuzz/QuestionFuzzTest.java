@@ -1,6 +1,5 @@
 package dev.rumor.fuzz;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -13,6 +12,8 @@ import dev.rumor.client.JobStatus;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.internal.ConsumerResults;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.json.ConsumerJson;
@@ -289,7 +290,7 @@ class QuestionFuzzTest {
                     .isEqualTo(all);
             ConsumerJson.consumers(all);
         });
-        var change = RESULTS.change(RECORD, Instant.ofEpochMilli(1_000), "message", true);
+        var change = ConsumerResults.change(RECORD, Instant.ofEpochMilli(1_000), "message", true);
         byte[] jobs = JobCodec.encodeAnswers(Map.of(7L, new JobCodec.Answer("running", "", Optional.of(change))), 5);
         use(ANSWERS, JobsReply.getDefaultInstance(), JobCodec::decodeResults, jobs, QuestionFuzzTest::checkResults);
         use(ANSWERS, JobsReply.getDefaultInstance(), JobCodec::decodeAnswers, jobs, answers -> {
@@ -352,7 +353,7 @@ class QuestionFuzzTest {
                 content -> UsageCodec.decodeHost("a", content),
                 usage.build().toByteArray(),
                 host -> {
-                    UsageJson.format(RESULTS.usage("web/a", false, List.of(host)));
+                    UsageJson.format(new Contents.OfKeyUsage("web/a", false, List.of(host)).result());
                     assertThat(UsageCodec.encodeHost(host, 1_000)).hasSizeLessThanOrEqualTo(1_000);
                 });
         ANSWERS.binary("codes", QuestionFuzzTest::codes, new byte[] {1});

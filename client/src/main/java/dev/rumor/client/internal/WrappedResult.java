@@ -1,33 +1,31 @@
 package dev.rumor.client.internal;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.TextFormat;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A public result that reads its fields from a message of the client protocol, and so needs no decoder.
+/// A public result that reads its fields from its content: a message of the client protocol, which then needs no
+/// decoder, or a record of [Contents]. Unlike a public record, it can gain fields.
 @NullMarked
-public abstract class WrappedResult<M extends Message> {
+public abstract class WrappedResult<C> {
 
-    protected final M message;
+    protected final C content;
 
-    protected WrappedResult(M message) {
-        this.message = message;
+    protected WrappedResult(C content) {
+        this.content = content;
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof WrappedResult<?> that && getClass() == that.getClass() && message.equals(that.message);
+        return other instanceof WrappedResult<?> that && getClass() == that.getClass() && content.equals(that.content);
     }
 
     @Override
     public int hashCode() {
-        return message.hashCode();
+        return content.hashCode();
     }
 
     @Override
     public String toString() {
-        return getClass().getSimpleName() + "["
-                + TextFormat.printer().printToString(message).strip().replaceAll("\\s*\n\\s*", " ") + "]";
+        return getClass().getSimpleName() + "[" + content.toString().strip().replace('\n', ' ') + "]";
     }
 }

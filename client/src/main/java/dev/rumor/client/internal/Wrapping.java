@@ -6,7 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts between a [WrappedResult] and its message, for the modules that cannot call its constructor.
+/// Converts between a [WrappedResult] and its content, for the modules that cannot call its constructor.
 @NullMarked
 public final class Wrapping {
 
@@ -21,11 +21,11 @@ public final class Wrapping {
 
     private Wrapping() {}
 
-    /// @param type has one constructor, which takes the message
-    /// @throws IllegalArgumentException if the result refuses the message
-    public static <M extends Message, R extends WrappedResult<M>> R wrap(Class<R> type, M message) {
+    /// @param type has one constructor, which takes the content
+    /// @throws IllegalArgumentException if the result refuses the content
+    public static <C, R extends WrappedResult<C>> R wrap(Class<R> type, C content) {
         try {
-            return type.cast(CONSTRUCTORS.get(type).newInstance(message));
+            return type.cast(CONSTRUCTORS.get(type).newInstance(content));
         } catch (ReflectiveOperationException e) {
             throw e instanceof InvocationTargetException && e.getCause() instanceof RuntimeException refusal
                     ? refusal
@@ -34,11 +34,11 @@ public final class Wrapping {
     }
 
     public static <M extends Message> M message(WrappedResult<M> result) {
-        return result.message;
+        return result.content;
     }
 
     public static <M extends Message> List<M> messages(List<? extends WrappedResult<M>> results) {
-        return results.stream().map(result -> result.message).toList();
+        return results.stream().map(result -> result.content).toList();
     }
 
     /// Creates a class of the public package that applications must not see.

@@ -1,8 +1,7 @@
 package dev.rumor.access;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.AccessResult;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;
@@ -68,7 +67,8 @@ final class ReceiptQuestion implements Question {
                 missing.put(name, receipt.reason);
             }
         });
-        done.accept(RESULTS.accessResult(
-                isPresent.size(), missing, receipts.values().stream().anyMatch(each -> each.isRefusal)));
+        done.accept(new Contents.OfAccessResult(
+                        isPresent.size(), missing, receipts.values().stream().anyMatch(each -> each.isRefusal))
+                .result());
     }
 }

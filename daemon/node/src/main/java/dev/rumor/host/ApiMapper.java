@@ -1,7 +1,5 @@
 package dev.rumor.host;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
@@ -12,6 +10,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.internal.ClusterResults;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.Format1Id;
 import dev.rumor.protocol.Effect;
@@ -78,11 +77,13 @@ public final class ApiMapper {
     }
 
     public static ReceivedRecord record(StoredRecord record) {
-        return RESULTS.record(
-                id(record.origin(), record.number()),
-                record.topic(),
-                record.payload(),
-                Instant.ofEpochMilli(record.timeMillis()));
+        return new Contents.OfReceivedRecord(
+                        id(record.origin(), record.number()),
+                        record.topic(),
+                        record.payload(),
+                        Instant.ofEpochMilli(record.timeMillis()),
+                        "")
+                .result();
     }
 
     public static NodeException failure(Effect.Reject reject) {
@@ -112,7 +113,7 @@ public final class ApiMapper {
     /// Returns nothing if the node does not know which members have stored the record.
     public static Optional<Receipts> receipts(Message.StatusAnswer answer, int activeMembers) {
         return answer.isKnown()
-                ? Optional.of(RESULTS.receipts(answer.stored(), activeMembers, answer.missing()))
+                ? Optional.of(new Contents.OfReceipts(answer.stored(), activeMembers, answer.missing()).result())
                 : Optional.empty();
     }
 

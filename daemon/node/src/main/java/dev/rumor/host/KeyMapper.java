@@ -1,7 +1,5 @@
 package dev.rumor.host;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
@@ -10,6 +8,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.internal.ClusterResults;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
@@ -79,14 +78,15 @@ public final class KeyMapper {
     private static KeyValue value(
             String key, byte[] value, StateRecordId id, long millis, Lifetime lifetime, KeyAttributes attributes) {
         boolean expires = lifetime.expiresMillis() != Lifetime.NEVER;
-        return RESULTS.value(
-                key,
-                value,
-                ApiMapper.id(id.origin(), id.number()),
-                Instant.ofEpochMilli(millis),
-                expires ? Optional.of(Instant.ofEpochMilli(lifetime.expiresMillis())) : Optional.empty(),
-                lifetime.isWhileUp(),
-                attributes);
+        return new Contents.OfKeyValue(
+                        key,
+                        value,
+                        ApiMapper.id(id.origin(), id.number()),
+                        Instant.ofEpochMilli(millis),
+                        expires ? Optional.of(Instant.ofEpochMilli(lifetime.expiresMillis())) : Optional.empty(),
+                        lifetime.isWhileUp(),
+                        attributes)
+                .result();
     }
 
     public static KeyEvent.Conflict conflict(StateEvent.Conflict event) {

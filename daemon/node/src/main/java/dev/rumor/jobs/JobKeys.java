@@ -1,12 +1,11 @@
 package dev.rumor.jobs;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.JobWatch;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.protocol.log.Origin;
@@ -118,7 +117,8 @@ record JobKeys(ShownKeys shown, String cluster) {
         Predicate<StateRecordId> isReceived = receivedAt(cursor);
         return entries.filter(each -> isReceived.test(each.id()))
                 .max(Comparator.comparingLong(KeyEntry::timestamp))
-                .map(each -> RESULTS.change(id(each), Instant.ofEpochMilli(each.wallMillis()), message(each), false));
+                .map(each -> ConsumerResults.change(
+                        id(each), Instant.ofEpochMilli(each.wallMillis()), message(each), false));
     }
 
     private JobStatus.Change describe(JobReport.Write write) {
@@ -129,7 +129,7 @@ record JobKeys(ShownKeys shown, String cluster) {
                 .findAny()
                 .map(JobKeys::message)
                 .orElse("");
-        return RESULTS.change(write.id(), write.time(), message, write.isStaged());
+        return ConsumerResults.change(write.id(), write.time(), message, write.isStaged());
     }
 
     private static RecordId id(KeyEntry entry) {

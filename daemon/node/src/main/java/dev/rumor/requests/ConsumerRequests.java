@@ -1,7 +1,5 @@
 package dev.rumor.requests;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.Consumers;
@@ -27,6 +25,7 @@ import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerAck;
 import dev.rumor.client.consumers.SentRecord;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.host.ApiMapper;
@@ -229,7 +228,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     private void endWait(RecordId id, List<ConsumerResult> results, Answer<Handling> answer) {
         session.parts.handler().failedWaits().consumersAnswered(results);
-        answer.succeeded(RESULTS.handling(id, results));
+        answer.succeeded(new Contents.OfHandling(id, results).result());
     }
 
     /// @param isVerified whether the node knows that the record has this topic
@@ -247,7 +246,10 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         answer.onCancel(
                 deadline.isPresent()
                         ? cluster().await(record, deadline.getAsLong(), results -> endWait(id, results, answer))
-                        : cluster().examine(record, results -> answer.succeeded(RESULTS.handling(id, results))));
+                        : cluster()
+                                .examine(
+                                        record,
+                                        results -> answer.succeeded(new Contents.OfHandling(id, results).result())));
     }
 
     @Override
@@ -299,7 +301,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     /// Only a wait concerns the jobs of a write, because they have no result for a single record.
     private void awaitJobs(RecordId id, Run run, OptionalLong deadline, Answer<Handling> answer) {
         if (deadline.isEmpty()) {
-            answer.succeeded(RESULTS.handling(id, List.of()));
+            answer.succeeded(new Contents.OfHandling(id, List.of()).result());
             return;
         }
         List<String> keys = new ArrayList<>();
@@ -331,7 +333,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
                         keys,
                         Optional.empty(),
                         deadline.getAsLong(),
-                        results -> answer.succeeded(RESULTS.handling(id, results))))));
+                        results -> answer.succeeded(new Contents.OfHandling(id, results).result())))));
     }
 
     // --- lists and removals

@@ -1,11 +1,10 @@
 package dev.rumor.requests;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyUsage;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.rollout.Manifests;
@@ -59,6 +58,7 @@ record DeployReaders(Session session) {
 
     /// The names are optional, so the limit for questions must not fail a deployment.
     private CompletableFuture<KeyUsage> usage(String key) {
-        return session.usage(key, false).exceptionally(failure -> RESULTS.usage(key, false, List.of()));
+        return session.usage(key, false)
+                .exceptionally(failure -> new Contents.OfKeyUsage(key, false, List.of()).result());
     }
 }

@@ -1,7 +1,5 @@
 package dev.rumor.requests;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.History;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
@@ -20,6 +18,7 @@ import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.records.RequestHandler;
@@ -273,12 +272,13 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             if (failure != null) {
                 answer.failed(partial("the purge is stored, but this node may still have the values", failure));
             } else {
-                answer.succeeded(RESULTS.purged(
-                        stored,
-                        Stream.concat(
-                                        places.stream(),
-                                        Stream.of(Purged.RECORD_LOG).filter(any -> remains))
-                                .toList()));
+                answer.succeeded(new Contents.OfPurged(
+                                stored,
+                                Stream.concat(
+                                                places.stream(),
+                                                Stream.of(Purged.RECORD_LOG).filter(any -> remains))
+                                        .toList())
+                        .result());
             }
         });
     }

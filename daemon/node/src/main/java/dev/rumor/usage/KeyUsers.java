@@ -1,10 +1,9 @@
 package dev.rumor.usage;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyUsage.Host;
 import dev.rumor.client.KeyUsage.HostState;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.Callback;
@@ -88,7 +87,7 @@ public final class KeyUsers {
                     Topic.CLIENTS,
                     UsageCodec.encodeQuestion(question),
                     maxBytes,
-                    answers -> result.complete(RESULTS.usage(key, isPrefix, hosts(answers))));
+                    answers -> result.complete(new Contents.OfKeyUsage(key, isPrefix, hosts(answers)).result()));
             return result;
         });
     }

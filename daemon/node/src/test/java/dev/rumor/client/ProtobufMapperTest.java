@@ -3,6 +3,7 @@ package dev.rumor.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.RecordBatch;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.client.v2.ReadReply;
 import dev.rumor.wire.mapping.ProtobufMapper;
 import java.time.Duration;
@@ -17,7 +18,7 @@ class ProtobufMapperTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Instant TIME = Instant.ofEpochMilli(1_700_000_000_007L);
     private static final RecordId ID = new RecordId("n1~0k3f9x", 42);
-    private static final Receipts RECEIPTS = new Receipts(2, 3, List.of("n2"));
+    private static final Receipts RECEIPTS = new Contents.OfReceipts(2, 3, List.of("n2")).result();
 
     @Test
     void convertsWaits() {
@@ -31,8 +32,8 @@ class ProtobufMapperTest {
 
     @Test
     void convertsAcknowledgements() {
-        Acknowledgement stored = new Acknowledgement(ID, 2, true, Optional.empty());
-        Acknowledgement timedOut = new Acknowledgement(ID, 2, false, Optional.of(RECEIPTS));
+        Acknowledgement stored = new Contents.OfAcknowledgement(ID, 2, true, Optional.empty()).result();
+        Acknowledgement timedOut = new Contents.OfAcknowledgement(ID, 2, false, Optional.of(RECEIPTS)).result();
         assertThat(convert(stored, Wait.local())).isEqualTo(stored);
         assertThat(convert(stored, Wait.all(SECOND))).isEqualTo(stored);
         assertThat(convert(timedOut, Wait.all(SECOND))).isEqualTo(timedOut);
@@ -50,7 +51,7 @@ class ProtobufMapperTest {
 
     @Test
     void convertsBatchesOfRecords() {
-        ReceivedRecord record = new ReceivedRecord(ID, "topic", new byte[] {0, -1}, TIME, "");
+        ReceivedRecord record = new Contents.OfReceivedRecord(ID, "topic", new byte[] {0, -1}, TIME, "").result();
         RecordRange gap = new RecordRange(new RecordId("n2~000007", 1), 3);
         RecordBatch batch = new RecordBatch("rumor/0000000", List.of(record), Optional.of(gap), true);
         ReadReply reply = ProtobufMapper.toProtobuf(batch);

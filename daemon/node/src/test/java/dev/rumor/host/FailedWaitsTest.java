@@ -1,10 +1,10 @@
 package dev.rumor.host;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.host.FailedWaits.Kind;
 import dev.rumor.proto.client.v2.HandlingReply;
@@ -88,7 +88,7 @@ class FailedWaitsTest {
 
     private static List<ConsumerResult> results(State... states) {
         return Stream.of(states)
-                .map(state -> RESULTS.result("n1", "web", state, state.label()))
+                .map(state -> ConsumerResults.result("n1", "web", state, state.label()))
                 .toList();
     }
 }

@@ -1,6 +1,5 @@
 package dev.rumor.jobs;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.JobConnection;
@@ -11,6 +10,7 @@ import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobFiles;
 import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.consumers.JobReport.Result;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.keys.replica.MemberEntries;
 import dev.rumor.proto.entries.v1.JobValue;
@@ -125,7 +125,7 @@ class LocalJobsTest {
             boolean gotKeys, boolean isBehind, boolean isKnown) {
         JobConnection connection = run("web", PROXY);
         LocalJob job = jobs.map(each -> each).values().iterator().next();
-        job.setInstalled(Optional.of(RESULTS.change(new RecordId("n1~k3f9x2", 1), Instant.EPOCH, "", false)));
+        job.setInstalled(Optional.of(ConsumerResults.change(new RecordId("n1~k3f9x2", 1), Instant.EPOCH, "", false)));
         connection.report(report("web", new Result("cursor", "", Optional.empty(), isBehind, false)), PROCESS, "");
         if (gotKeys) {
             connection.keysSent();
@@ -233,8 +233,8 @@ class LocalJobsTest {
         for (int k = 0; k <= JobCodec.MAX_JOBS; k++) {
             connect("j" + k, PROXY, report("j" + k, failed));
         }
-        var change =
-                RESULTS.change(new RecordId("n".repeat(64) + "~k3f9x2", 1), Instant.now(), "😀".repeat(300), false);
+        var change = ConsumerResults.change(
+                new RecordId("n".repeat(64) + "~k3f9x2", 1), Instant.now(), "😀".repeat(300), false);
         byte[] answer = JobCodec.encodeAnswers(
                 jobs.map(job -> {
                     job.setInstalled(Optional.of(change));

@@ -1,6 +1,5 @@
 package dev.rumor.node;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Contents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ class ReceiptsTest {
                 rumor.broadcast("orders", PAYLOAD, Wait.all(MINUTE)).join();
         assertThat(result.reached()).isTrue();
         Receipts receipts = rumor.receipts(result.first());
-        assertThat(receipts).isEqualTo(RESULTS.receipts(3, 3, List.of()));
+        assertThat(receipts).isEqualTo(new Contents.OfReceipts(3, 3, List.of()).result());
         RecordId unknown = new RecordId("n9~000001", 1);
         assertThatThrownBy(() -> rumor.receipts(unknown))
                 .isInstanceOf(RumorException.class)

@@ -1,6 +1,5 @@
 package dev.rumor.security;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -15,6 +14,7 @@ import dev.rumor.client.AccessEntry;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Certificates;
@@ -60,7 +60,7 @@ class GrantsTest extends GrantingNodes {
         client.broadcast("b", DATA);
         assertThatThrownBy(() -> client.broadcast("a", DATA)).hasMessageContaining("permission denied");
 
-        eventually(() -> admin.revoke("ci").equals(RESULTS.accessResult(2, Map.of(), false)));
+        eventually(() -> admin.revoke("ci").equals(new Contents.OfAccessResult(2, Map.of(), false).result()));
         awaitDrops(first, DropReason.CREDENTIALS_REVOKED, 1);
         assertThatThrownBy(client::status).isInstanceOf(RumorException.class);
         assertThat(accepts(second, grant(admin, "ci", "get *"))).isTrue();

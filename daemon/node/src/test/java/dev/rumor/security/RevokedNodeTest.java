@@ -1,6 +1,5 @@
 package dev.rumor.security;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.Member;
 import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
@@ -106,7 +106,7 @@ class RevokedNodeTest extends GrantingNodes {
         awaitLinks(n1, n2, n3);
         setOnAll(n3, "earlier");
 
-        assertThat(revoke(n1)).isEqualTo(RESULTS.accessResult(2, Map.of(), false));
+        assertThat(revoke(n1)).isEqualTo(new Contents.OfAccessResult(2, Map.of(), false).result());
 
         // The result itself is the proof, so nothing waits here.
         for (Rumor each : List.of(n1, n2)) {
@@ -158,7 +158,8 @@ class RevokedNodeTest extends GrantingNodes {
         Path revoked = Files.move(file("n3.pem"), file("revoked.pem"));
         Rumor successor = join("n3", n2, "data-dir", "" + file("successor"));
         awaitLinks(n1, n2, successor);
-        assertThat(admin(n1).revokeCertificate("n3", revoked)).isEqualTo(RESULTS.accessResult(3, Map.of(), false));
+        assertThat(admin(n1).revokeCertificate("n3", revoked))
+                .isEqualTo(new Contents.OfAccessResult(3, Map.of(), false).result());
         assertThat(names(n1)).containsExactly("n1", "n2", "n3");
         assertThat(successor.status().connected()).isEqualTo(2);
     }
@@ -244,7 +245,8 @@ class RevokedNodeTest extends GrantingNodes {
 
         Rumor changed = start("n1", "tls-cert", "", "tls-key", "", "tls-ca", "", "secret-file", "" + file("secret"));
 
-        assertThat(admin(changed).signAgain(_ -> true)).contains(RESULTS.accessResult(1, Map.of(), false));
+        assertThat(admin(changed).signAgain(_ -> true))
+                .contains(new Contents.OfAccessResult(1, Map.of(), false).result());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.rumor.services;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.Rights;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -140,7 +140,7 @@ class ServiceHeapTest {
     }
 
     private static Registration instance(String id, int checks) {
-        CheckState state = RESULTS.check(id, id, "ttl", CheckStatus.PASSING, "", "", id);
+        CheckState state = new Contents.OfCheckState(id, id, "ttl", CheckStatus.PASSING, "", "", id).result();
         Registration.Check check = new Registration.Check(state, TTL.withId(id).withServiceId(id), false, false);
         return new Registration(ServiceDefinition.of(id, 80), false, Map.of(), Collections.nCopies(checks, check));
     }

@@ -1,11 +1,10 @@
 package dev.rumor.consul.catalog;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.internal.Contents;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +23,7 @@ public record CheckRow(String node, CheckState state, String serviceName, List<S
             serfHealth(CheckStatus.PASSING, "Agent unreachable; this node is isolated and reports the last status");
 
     private static CheckState serfHealth(CheckStatus status, String output) {
-        return RESULTS.check("serfHealth", "Serf Health Status", "", status, "", output, "");
+        return new Contents.OfCheckState("serfHealth", "Serf Health Status", "", status, "", output, "").result();
     }
 
     static Stream<CheckRow> ofMember(CatalogMember member) {

@@ -1,12 +1,12 @@
 package dev.rumor.consul.definitions;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.ExternalNode.Check;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.consul.syntax.GoDuration;
 import dev.rumor.consul.syntax.JsonBytes;
 import dev.rumor.consul.syntax.JsonFields;
@@ -33,14 +33,15 @@ public final class StatedCheckJson {
         }
         String status = json.text("Status");
         int[] output = json.text("Output").codePoints().limit(MAX_OUTPUT).toArray();
-        CheckState state = RESULTS.check(
-                json.text(json.text("CheckID").isEmpty() ? "Name" : "CheckID"),
-                json.text("Name"),
-                Check.KIND,
-                status.isEmpty() ? CheckStatus.CRITICAL : CheckStatus.parse(status),
-                ServiceLimits.shortNotes(json.text("Notes")),
-                new String(output, 0, output.length),
-                json.text("ServiceID"));
+        CheckState state = new Contents.OfCheckState(
+                        json.text(json.text("CheckID").isEmpty() ? "Name" : "CheckID"),
+                        json.text("Name"),
+                        Check.KIND,
+                        status.isEmpty() ? CheckStatus.CRITICAL : CheckStatus.parse(status),
+                        ServiceLimits.shortNotes(json.text("Notes")),
+                        new String(output, 0, output.length),
+                        json.text("ServiceID"))
+                .result();
         return new Check(state, new String(JsonBytes.of(out -> copy(json.object("Definition"), out)), UTF_8));
     }
 

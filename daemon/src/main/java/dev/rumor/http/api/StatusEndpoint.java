@@ -1,12 +1,11 @@
 package dev.rumor.http.api;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.Catalog;
 import dev.rumor.api.Session;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.json.AccessJson;
 import dev.rumor.client.json.DiagnosisJson;
 import dev.rumor.client.json.DoctorJson;
@@ -70,7 +69,9 @@ final class StatusEndpoint {
         return ApiResponse.after(
                 sessions.of(request)
                         .listAccess("")
-                        .thenApply(list -> AccessList.entries(list.rows(), RESULTS::accessEntry)),
+                        .thenApply(list -> AccessList.entries(list.rows(), Contents.OfAccessEntry::new).stream()
+                                .map(Contents.OfAccessEntry::result)
+                                .toList()),
                 entries -> JsonArrays.response(entries, AccessJson::entry));
     }
 

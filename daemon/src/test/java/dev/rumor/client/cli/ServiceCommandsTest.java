@@ -1,6 +1,5 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.CATALOG;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.VERSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +15,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.ServiceWatch;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.json.ServiceJson;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.Failure;
@@ -39,10 +39,11 @@ class ServiceCommandsTest {
     private static final ServiceInstance DOWN = instance("10.0.0.3", CheckStatus.CRITICAL);
 
     private static ServiceInstance instance(String address, CheckStatus status) {
-        CatalogMember member = RESULTS.catalogMember(
-                "n1", FakeDaemon.ORIGIN, address, 7400, "0.3.0", Map.of(), false, List.of(), Instant.EPOCH);
+        CatalogMember member = new Contents.OfCatalogMember(
+                        "n1", FakeDaemon.ORIGIN, address, 7400, "0.3.0", Map.of(), false, List.of(), Instant.EPOCH)
+                .result();
         ServiceDefinition service = ServiceDefinition.of("web", 80).withTags(List.of(status.label()));
-        return RESULTS.instance(member, service, List.of(), status, Instant.EPOCH);
+        return new Contents.OfServiceInstance(member, service, List.of(), status, Instant.EPOCH).result();
     }
 
     private static ClientReply.Builder part(boolean isComplete, ServiceInstance... instances) {

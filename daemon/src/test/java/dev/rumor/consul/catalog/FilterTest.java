@@ -1,12 +1,12 @@
 package dev.rumor.consul.catalog;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.consul.index.PortableNumbering;
 import dev.rumor.consul.syntax.BoundedRegex;
 import dev.rumor.consul.syntax.FilterParser;
@@ -25,13 +25,24 @@ class FilterTest {
     static final JsonShape<ServiceInstance> SHAPE =
             new CatalogShapes("dc1", new CatalogVersions(PortableNumbering.INSTANCE, 0), ExternalFields.NONE).health;
 
-    static final ServiceInstance WEB = RESULTS.instance(
-            RESULTS.catalogMember(
-                    "n1", "n1~000001", "127.0.0.1", 1, "0.3.0", Map.of("zone", "a"), false, List.of(), Instant.EPOCH),
-            ServiceDefinition.of("web", 80).withTags(List.of("v1", "é")).withMeta(Map.of("a-b", "c")),
-            List.of(RESULTS.check("alive", "alive", "ttl", CheckStatus.WARNING, "", "", "web")),
-            CheckStatus.WARNING,
-            Instant.EPOCH);
+    static final ServiceInstance WEB = new Contents.OfServiceInstance(
+                    new Contents.OfCatalogMember(
+                                    "n1",
+                                    "n1~000001",
+                                    "127.0.0.1",
+                                    1,
+                                    "0.3.0",
+                                    Map.of("zone", "a"),
+                                    false,
+                                    List.of(),
+                                    Instant.EPOCH)
+                            .result(),
+                    ServiceDefinition.of("web", 80).withTags(List.of("v1", "é")).withMeta(Map.of("a-b", "c")),
+                    List.of(new Contents.OfCheckState("alive", "alive", "ttl", CheckStatus.WARNING, "", "", "web")
+                            .result()),
+                    CheckStatus.WARNING,
+                    Instant.EPOCH)
+            .result();
 
     static Stream<String> matching() {
         return Stream.of(

@@ -1,6 +1,5 @@
 package dev.rumor.acceptance;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import dev.rumor.client.Member;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Status;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ class ReceiptsIT {
             stopped.signal("CONT");
             await("everything committed")
                     .until(() -> client.status().logs().stream().allMatch(Status.Log::isCommitted));
-            assertThat(client.receipts(missed)).isEqualTo(RESULTS.receipts(5, 5, List.of()));
+            assertThat(client.receipts(missed)).isEqualTo(new Contents.OfReceipts(5, 5, List.of()).result());
             broadcast(cluster, "all", "after");
             try (Program six = cluster.get(0).startCommand("broadcast", "--wait", "6", "six")) {
                 assertThat(six.exitCode()).isEqualTo(1);

@@ -1,10 +1,10 @@
 package dev.rumor.trial;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.internal.Contents;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,7 +108,9 @@ class ExpectedRecordsTest {
     }
 
     private static ReceivedRecord record(long idNumber, int number) {
-        return RESULTS.record(id(idNumber), "", ExpectedRecords.payload(CLIENT, number), Instant.EPOCH);
+        return new Contents.OfReceivedRecord(
+                        id(idNumber), "", ExpectedRecords.payload(CLIENT, number), Instant.EPOCH, "")
+                .result();
     }
 
     private static RecordId id(long number) {

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.internal.ClientAccess.ACCESS;
-import static dev.rumor.client.internal.Results.RESULTS;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ConsumerResult;
@@ -15,6 +14,7 @@ import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.consumers.SentRecord;
+import dev.rumor.client.internal.Contents;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -86,7 +86,7 @@ final class HandledBroadcaster {
                     within,
                     restartTime,
                     (each, time) -> ACCESS.awaitHandling(each, sent, time).consumers());
-            return print(RESULTS.handling(sent.id(), results));
+            return print(new Contents.OfHandling(sent.id(), results).result());
         } catch (RumorException e) {
             stdio.printError("the record is stored; continue with: rumor status " + sent.id() + " --wait handled");
             throw e;

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
-import static dev.rumor.client.internal.Results.RESULTS;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
@@ -22,6 +21,7 @@ import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.cli.common.WaitOptions;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.JsonObject;
@@ -99,7 +99,7 @@ public final class StatusCommand extends ClientCommand {
                         within.get(),
                         Duration.ZERO,
                         (each, time) -> each.awaitHandling(record, time).consumers());
-                return HandlingPrinter.report(RESULTS.handling(record, results), json, stdio)
+                return HandlingPrinter.report(new Contents.OfHandling(record, results).result(), json, stdio)
                         .number();
             } else if (record != null) {
                 printRecord(client);

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.STATUS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.WATCH;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.WRITE;
@@ -14,6 +13,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.WatchReplies;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -161,13 +161,14 @@ public final class FakeKeys {
     /// Equal values have the same id.
     public static KeyValue value(String key, String text) {
         byte[] bytes = text == null ? null : text.getBytes(UTF_8);
-        return RESULTS.value(
-                key,
-                bytes,
-                new RecordId(FakeDaemon.ORIGIN, 1 + Math.abs(Arrays.hashCode(bytes))),
-                Instant.ofEpochMilli(FakeDaemon.TIME_MILLIS),
-                Optional.empty(),
-                false,
-                KeyAttributes.NONE);
+        return new Contents.OfKeyValue(
+                        key,
+                        bytes,
+                        new RecordId(FakeDaemon.ORIGIN, 1 + Math.abs(Arrays.hashCode(bytes))),
+                        Instant.ofEpochMilli(FakeDaemon.TIME_MILLIS),
+                        Optional.empty(),
+                        false,
+                        KeyAttributes.NONE)
+                .result();
     }
 }

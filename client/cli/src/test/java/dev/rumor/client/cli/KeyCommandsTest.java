@@ -1,6 +1,5 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
@@ -10,6 +9,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.cli.Cli.Result;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -96,13 +96,14 @@ class KeyCommandsTest {
     }
 
     private static KeyValue value(String node, String text) {
-        return RESULTS.value(
-                "flags/a",
-                text == null ? null : text.getBytes(StandardCharsets.UTF_8),
-                new RecordId(node + "~00000a", 1),
-                Instant.EPOCH,
-                Optional.empty(),
-                false,
-                KeyAttributes.NONE);
+        return new Contents.OfKeyValue(
+                        "flags/a",
+                        text == null ? null : text.getBytes(StandardCharsets.UTF_8),
+                        new RecordId(node + "~00000a", 1),
+                        Instant.EPOCH,
+                        Optional.empty(),
+                        false,
+                        KeyAttributes.NONE)
+                .result();
     }
 }

@@ -1,9 +1,8 @@
 package dev.rumor.client.jobs;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.internal.Contents;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,9 @@ final class ListedInstances {
     }
 
     private static ServiceInstance asPassing(ServiceInstance each) {
-        return RESULTS.instance(each.member(), each.definition(), each.checks(), CheckStatus.PASSING, each.written());
+        return new Contents.OfServiceInstance(
+                        each.member(), each.definition(), each.checks(), CheckStatus.PASSING, each.written())
+                .result();
     }
 
     /// Call this regularly, because a turn can end without a change of the catalogue.

@@ -1,6 +1,5 @@
 package dev.rumor.client.jobs;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.KeyAttributes;
@@ -10,6 +9,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyWrites;
 import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.internal.Contents;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +33,15 @@ class JobResultsTest {
             RecordId id = new RecordId("n1~k3f9x2", number);
             values.put(
                     key,
-                    RESULTS.value(
-                            key,
-                            new byte[0],
-                            id,
-                            Instant.ofEpochMilli(number),
-                            Optional.empty(),
-                            false,
-                            KeyAttributes.NONE));
+                    new Contents.OfKeyValue(
+                                    key,
+                                    new byte[0],
+                                    id,
+                                    Instant.ofEpochMilli(number),
+                                    Optional.empty(),
+                                    false,
+                                    KeyAttributes.NONE)
+                            .result());
         }
         KeyWrites writes = new KeyWrites(values, Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
         return new KeyState(String.join(" ", keys), new TreeMap<>(), true, cursor, cursor, 0, writes, null);

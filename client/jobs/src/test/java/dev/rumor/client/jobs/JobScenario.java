@@ -1,7 +1,5 @@
 package dev.rumor.client.jobs;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -11,6 +9,7 @@ import dev.rumor.client.cli.files.FileSet;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyStateBuilder;
 import dev.rumor.client.cli.watch.CommandGate;
+import dev.rumor.client.internal.Contents;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,14 +65,15 @@ abstract class JobScenario {
     void write(String key, String value, KeyAttributes attributes) {
         writes++;
         byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
-        builder.handle(new KeyEvent.Changed(RESULTS.value(
-                key,
-                bytes,
-                new RecordId("n1~k3f9x2", writes),
-                Instant.ofEpochSecond(writes),
-                Optional.empty(),
-                false,
-                attributes)));
+        builder.handle(new KeyEvent.Changed(new Contents.OfKeyValue(
+                        key,
+                        bytes,
+                        new RecordId("n1~k3f9x2", writes),
+                        Instant.ofEpochSecond(writes),
+                        Optional.empty(),
+                        false,
+                        attributes)
+                .result()));
     }
 
     /// Shows an earlier write again.

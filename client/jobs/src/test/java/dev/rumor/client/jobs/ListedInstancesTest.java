@@ -1,12 +1,12 @@
 package dev.rumor.client.jobs;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.internal.Contents;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +22,12 @@ class ListedInstancesTest {
     private final ListedInstances instances = new ListedInstances(() -> restarting, all -> listed = all);
 
     private static ServiceInstance instance(String id, int port, CheckStatus status) {
-        CatalogMember member = RESULTS.catalogMember(
-                "n1", "n1~k3f9x2", "10.0.0.1", 7400, "", Map.of(), false, List.of(), Instant.EPOCH);
-        return RESULTS.instance(member, ServiceDefinition.of("web", port).withId(id), List.of(), status, Instant.EPOCH);
+        CatalogMember member = new Contents.OfCatalogMember(
+                        "n1", "n1~k3f9x2", "10.0.0.1", 7400, "", Map.of(), false, List.of(), Instant.EPOCH)
+                .result();
+        return new Contents.OfServiceInstance(
+                        member, ServiceDefinition.of("web", port).withId(id), List.of(), status, Instant.EPOCH)
+                .result();
     }
 
     private Map<String, Instance> update(ServiceInstance... all) {

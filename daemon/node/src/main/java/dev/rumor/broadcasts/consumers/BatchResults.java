@@ -1,9 +1,8 @@
 package dev.rumor.broadcasts.consumers;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.wire.frame.MalformedException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +37,7 @@ public final class BatchResults {
         byTopic.forEach((topic, results) -> {
             if (results.isEmpty()) {
                 String text = "unknown: the topic " + MalformedException.quote(topic) + " has no consumer";
-                all.add(RESULTS.result("", "", State.UNKNOWN, text));
+                all.add(ConsumerResults.result("", "", State.UNKNOWN, text));
             }
         });
         Map<ConsumerResult, ConsumerResult> worst = new TreeMap<>(Comparator.comparing(ConsumerResult::host)

@@ -1,8 +1,7 @@
 package dev.rumor.broadcasts.consumers;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.query.MemberQueries;
 import java.util.HashMap;
@@ -74,7 +73,7 @@ final class EntryQuorum {
 
     ConsumerResult describe(MemberList members) {
         List<MemberStatus> voters = members.voters();
-        return RESULTS.result(
+        return ConsumerResults.result(
                 "",
                 "",
                 ConsumerResult.State.UNKNOWN,

@@ -1,7 +1,5 @@
 package dev.rumor.broadcasts.consumers;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerResult.State;
@@ -13,6 +11,7 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.ConsumerAck;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.ApiMapper;
@@ -470,7 +469,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     }
 
     private ConsumerStatus.LastFailure noteFailure(RecordId id, String reason) {
-        lastFailure = Optional.of(RESULTS.failure(id, reason, Instant.ofEpochMilli(now())));
+        lastFailure = Optional.of(ConsumerResults.failure(id, reason, Instant.ofEpochMilli(now())));
         return lastFailure.orElseThrow();
     }
 

@@ -1,9 +1,8 @@
 package dev.rumor.broadcasts.consumers;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.ProgramEntry;
@@ -164,7 +163,7 @@ final class WaitResults<T extends ProgramEntry<T>> {
                 ? result.description()
                 : result.state().label();
         return ConsumerMapper.withDetails(
-                RESULTS.result(consumer.host(), kind.name(consumer), result.state(), description),
+                ConsumerResults.result(consumer.host(), kind.name(consumer), result.state(), description),
                 withReply ? result.reply() : "",
                 isHandled ? result.processes() : 1,
                 isHandled && result.beganLater());

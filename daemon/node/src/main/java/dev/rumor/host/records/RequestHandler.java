@@ -1,13 +1,12 @@
 package dev.rumor.host.records;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.FailedWaits;
@@ -156,7 +155,7 @@ public final class RequestHandler {
                     failedWaits.add(FailedWaits.Kind.MEMBERS);
                 }
                 RecordId first = ApiMapper.id(stored.origin(), stored.first());
-                callback.succeeded(RESULTS.acknowledgement(first, stored.count(), isReached, receipts));
+                callback.succeeded(new Contents.OfAcknowledgement(first, stored.count(), isReached, receipts).result());
             }
         }
 

@@ -1,10 +1,9 @@
 package dev.rumor.host.records;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordView;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.records.RecordScanner;
 import java.nio.ByteBuffer;
@@ -58,6 +57,6 @@ final class ScannedRecord implements RecordView {
     @Override
     public ReceivedRecord copy() {
         byte[] payload = scanner.copyPayload();
-        return RESULTS.record(id(), topic(), payload, time());
+        return new Contents.OfReceivedRecord(id(), topic(), payload, time(), "").result();
     }
 }

@@ -1,6 +1,5 @@
 package dev.rumor.keys.history;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
@@ -12,6 +11,7 @@ import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.history.HistoryView;
@@ -93,12 +93,13 @@ public final class HistoryPager {
             last = each.getKey();
             entries.add(entry(last.key(), found));
         }
-        return RESULTS.historyPage(
-                entries,
-                entries.size() < newest.size() ? last.encode() : "",
-                begins == 0 || Instant.ofEpochMilli(begins).isBefore(filter.since())
-                        ? Optional.empty()
-                        : Optional.of(Instant.ofEpochMilli(begins)));
+        return new Contents.OfHistoryPage(
+                        entries,
+                        entries.size() < newest.size() ? last.encode() : "",
+                        begins == 0 || Instant.ofEpochMilli(begins).isBefore(filter.since())
+                                ? Optional.empty()
+                                : Optional.of(Instant.ofEpochMilli(begins)))
+                .result();
     }
 
     /// Keeps one more than the limit, which shows that another page follows.
@@ -144,21 +145,23 @@ public final class HistoryPager {
                 .filter(each -> each != Lifetime.NEVER)
                 .map(Instant::ofEpochMilli);
         byte[] bytes = write.hasValue() ? write.value().read() : null;
-        return RESULTS.historyEntry(
-                RESULTS.value(
-                        key,
-                        bytes,
-                        id(write),
-                        Instant.ofEpochMilli(write.millis()),
-                        expires,
-                        write.lifetime().isWhileUp(),
-                        KeyAttributes.NONE
-                                .withFlags(write.flags())
-                                .withRevert(found.isRevert())
-                                .withLate(write.isLate())),
-                author(write),
-                write.message(),
-                found.followsGap(),
-                found.next() != null && write.isLostTo(found.next()));
+        return new Contents.OfHistoryEntry(
+                        new Contents.OfKeyValue(
+                                        key,
+                                        bytes,
+                                        id(write),
+                                        Instant.ofEpochMilli(write.millis()),
+                                        expires,
+                                        write.lifetime().isWhileUp(),
+                                        KeyAttributes.NONE
+                                                .withFlags(write.flags())
+                                                .withRevert(found.isRevert())
+                                                .withLate(write.isLate()))
+                                .result(),
+                        author(write),
+                        write.message(),
+                        found.followsGap(),
+                        found.next() != null && write.isLostTo(found.next()))
+                .result();
     }
 }

@@ -1,6 +1,5 @@
 package dev.rumor.keys.history;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
@@ -14,6 +13,7 @@ import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Timestamps;
@@ -75,7 +75,7 @@ public final class RevertPlanner {
             RevertPlan plan, RevertReport.Skipped skipped, List<Part> parts, Optional<RecordId> presence) {
 
         public RevertReport report(Optional<Acknowledgement> written) {
-            return RESULTS.revertReport(plan, skipped, written);
+            return new Contents.OfRevertReport(plan, skipped, written).result();
         }
     }
 
@@ -141,7 +141,7 @@ public final class RevertPlanner {
             throw unknown(
                     tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon()) + SKIP_ADVICE);
         }
-        RevertReport.Skipped left = RESULTS.skipped(skippedKeys, skipped, lacksNames);
+        RevertReport.Skipped left = new Contents.OfSkipped(skippedKeys, skipped, lacksNames).result();
         if (!left.isEmpty() && skipped == count) {
             throw unknown("this node knows the state of none of these keys at that time;"
                     + " use a later time for --to, or another --node");

@@ -1,6 +1,5 @@
 package dev.rumor.keys.schema;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
@@ -8,6 +7,7 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.ManifestKey;
@@ -186,6 +186,6 @@ public final class ValueRule {
                 }
             }
         }
-        return RESULTS.schemaReport(stored, checked, matching - checked, invalid, violations);
+        return new Contents.OfSchemaReport(stored, checked, matching - checked, invalid, violations).result();
     }
 }

@@ -1,9 +1,8 @@
 package dev.rumor.keys.watch;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.map.Snapshot;
 import dev.rumor.state.map.WatchPosition;
@@ -58,7 +57,8 @@ public record ShownKeys(Snapshot stable, StagedKeys staged) {
     KeyValue changeAfter(KeyValue last) {
         return Optional.ofNullable(staged.find(last.key()))
                 .or(() -> get(last.key()))
-                .orElseGet(() -> RESULTS.value(
-                        last.key(), null, last.id(), last.time(), Optional.empty(), false, KeyAttributes.NONE));
+                .orElseGet(() -> new Contents.OfKeyValue(
+                                last.key(), null, last.id(), last.time(), Optional.empty(), false, KeyAttributes.NONE)
+                        .result());
     }
 }

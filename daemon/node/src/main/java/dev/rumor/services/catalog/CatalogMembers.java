@@ -1,9 +1,8 @@
 package dev.rumor.services.catalog;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.Address;
 import dev.rumor.client.CatalogMember;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Member;
@@ -137,17 +136,20 @@ final class CatalogMembers {
         Stored entry = entries.getOrDefault(
                 member.name(), new Stored(Registration.PLAIN_MEMBER, Instant.ofEpochMilli(member.joinedMillis())));
         Address address = address(member);
-        return RESULTS.catalogMember(
-                member.name(),
-                member.origin().toString(),
-                address.host(),
-                address.port(),
-                member.release(),
-                member.name().equals(self) ? ownTags : entry.registration().memberTags(),
-                isAbsent(status),
-                NoticeItems.apply(
-                        notice(member.name()), "", entry.registration().states()),
-                entry.written());
+        return new Contents.OfCatalogMember(
+                        member.name(),
+                        member.origin().toString(),
+                        address.host(),
+                        address.port(),
+                        member.release(),
+                        member.name().equals(self)
+                                ? ownTags
+                                : entry.registration().memberTags(),
+                        isAbsent(status),
+                        NoticeItems.apply(
+                                notice(member.name()), "", entry.registration().states()),
+                        entry.written())
+                .result();
     }
 
     /// The name of a member is usually that of its host.

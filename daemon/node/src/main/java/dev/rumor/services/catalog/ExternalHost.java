@@ -1,12 +1,11 @@
 package dev.rumor.services.catalog;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.ExternalNode.Check;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.services.catalog.ServiceBuilder.Instance;
 import dev.rumor.services.catalog.ServiceBuilder.Place;
 import dev.rumor.services.registry.RegistrationStore;
@@ -96,16 +95,17 @@ record ExternalHost(String key, SortedTree<String, Stored> entries) {
     CatalogMember describe() {
         List<Stored> checks = checksOf("");
         ExternalNode node = node();
-        return RESULTS.catalogMember(
-                node.name(),
-                "",
-                node.address(),
-                0,
-                "",
-                node.meta(),
-                false,
-                states(checks),
-                newest(entries.first(), checks));
+        return new Contents.OfCatalogMember(
+                        node.name(),
+                        "",
+                        node.address(),
+                        0,
+                        "",
+                        node.meta(),
+                        false,
+                        states(checks),
+                        newest(entries.first(), checks))
+                .result();
     }
 
     /// By path. A check whose instance was removed concurrently appears nowhere.

@@ -1,12 +1,11 @@
 package dev.rumor.services.catalog;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.services.registry.NoticeItems;
 import java.time.Instant;
@@ -58,7 +57,7 @@ final class ServiceBuilder {
             if (owner.isAbsent() && !(ignoresAbsence && status == CheckStatus.PASSING)) {
                 status = CheckStatus.CRITICAL;
             }
-            return RESULTS.instance(owner, definition, current, status, written);
+            return new Contents.OfServiceInstance(owner, definition, current, status, written).result();
         }
 
         private static CheckStatus worst(List<CheckState> states) {

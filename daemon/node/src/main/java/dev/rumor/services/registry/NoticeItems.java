@@ -1,9 +1,8 @@
 package dev.rumor.services.registry;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.health.HealthNotice.Item;
 import dev.rumor.protocol.health.HealthNotice.State;
@@ -74,14 +73,15 @@ public final class NoticeItems {
     }
 
     public static CheckState drainingState(String id, String reason) {
-        return RESULTS.check(
-                CheckState.DRAINING_PREFIX + id,
-                "Draining",
-                CheckState.MAINTENANCE,
-                CheckStatus.CRITICAL,
-                reason,
-                "",
-                id);
+        return new Contents.OfCheckState(
+                        CheckState.DRAINING_PREFIX + id,
+                        "Draining",
+                        CheckState.MAINTENANCE,
+                        CheckStatus.CRITICAL,
+                        reason,
+                        "",
+                        id)
+                .result();
     }
 
     public static boolean removes(HealthNotice notice, String id) {
@@ -126,13 +126,14 @@ public final class NoticeItems {
         };
         return status == stored.status() && item.text().isEmpty()
                 ? stored
-                : RESULTS.check(
-                        stored.id(),
-                        stored.name(),
-                        stored.kind(),
-                        status,
-                        stored.notes(),
-                        item.text(),
-                        stored.serviceId());
+                : new Contents.OfCheckState(
+                                stored.id(),
+                                stored.name(),
+                                stored.kind(),
+                                status,
+                                stored.notes(),
+                                item.text(),
+                                stored.serviceId())
+                        .result();
     }
 }

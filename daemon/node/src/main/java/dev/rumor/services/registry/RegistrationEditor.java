@@ -1,7 +1,5 @@
 package dev.rumor.services.registry;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.api.ChangeLog;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Services.OtherChecks;
@@ -11,6 +9,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.wire.entries.Registration;
@@ -114,14 +113,15 @@ public record RegistrationEditor(Registrations draft, Rights rights, TargetPolic
         }
         policy.verify(check);
         Optional<CheckState> known = previous.flatMap(each -> each.check(id)).map(Check::state);
-        CheckState state = RESULTS.check(
-                id,
-                check.name(),
-                check.kind().label(),
-                known.map(CheckState::status).orElse(check.initialStatus()),
-                check.notes(),
-                known.map(CheckState::output).orElse(""),
-                owner.id());
+        CheckState state = new Contents.OfCheckState(
+                        id,
+                        check.name(),
+                        check.kind().label(),
+                        known.map(CheckState::status).orElse(check.initialStatus()),
+                        check.notes(),
+                        known.map(CheckState::output).orElse(""),
+                        owner.id())
+                .result();
         Registration changed = owner.with(new Check(state, check, isSeparate, isFromFile));
         if (changed.without(each -> each.state().isMaintenance()).checks().size() > ServiceLimits.MAX_CHECKS) {
             throw invalid("an instance or a member can have at most " + ServiceLimits.MAX_CHECKS + " checks");
@@ -164,14 +164,15 @@ public record RegistrationEditor(Registrations draft, Rights rights, TargetPolic
     }
 
     static CheckState maintenanceState(String id, String reason) {
-        return RESULTS.check(
-                id.isEmpty() ? MEMBER_MAINTENANCE : SERVICE_MAINTENANCE + id,
-                id.isEmpty() ? "Node Maintenance Mode" : "Service Maintenance Mode",
-                CheckState.MAINTENANCE,
-                CheckStatus.CRITICAL,
-                reason,
-                "",
-                id);
+        return new Contents.OfCheckState(
+                        id.isEmpty() ? MEMBER_MAINTENANCE : SERVICE_MAINTENANCE + id,
+                        id.isEmpty() ? "Node Maintenance Mode" : "Service Maintenance Mode",
+                        CheckState.MAINTENANCE,
+                        CheckStatus.CRITICAL,
+                        reason,
+                        "",
+                        id)
+                .result();
     }
 
     /// First removes the checks of the previous files, so that a check can move to another instance.

@@ -1,13 +1,12 @@
 package dev.rumor.wire.entries;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import com.google.protobuf.ByteString;
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.ExternalNode.Check;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.entries.v1.ExternalValue;
 import dev.rumor.proto.entries.v1.StatedCheck;
 import dev.rumor.wire.frame.FieldLimits;
@@ -91,14 +90,15 @@ public record ExternalEntry(
 
     private static Check decode(StatedCheck check) {
         int index = check.getStatus() - 1;
-        CheckState state = RESULTS.check(
-                check.getId(),
-                check.getName(),
-                Check.KIND,
-                index >= 0 && index < STATUSES.size() ? STATUSES.get(index) : CheckStatus.CRITICAL,
-                check.getNotes(),
-                check.getOutput(),
-                check.getServiceId());
+        CheckState state = new Contents.OfCheckState(
+                        check.getId(),
+                        check.getName(),
+                        Check.KIND,
+                        index >= 0 && index < STATUSES.size() ? STATUSES.get(index) : CheckStatus.CRITICAL,
+                        check.getNotes(),
+                        check.getOutput(),
+                        check.getServiceId())
+                .result();
         return new Check(state, check.getDefinition());
     }
 }

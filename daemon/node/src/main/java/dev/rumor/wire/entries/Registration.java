@@ -1,11 +1,10 @@
 package dev.rumor.wire.entries;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.internal.Contents;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +34,9 @@ public record Registration(
         }
 
         public Check withResult(CheckStatus status, String output) {
-            CheckState changed =
-                    RESULTS.check(id(), state.name(), state.kind(), status, state.notes(), output, state.serviceId());
+            CheckState changed = new Contents.OfCheckState(
+                            id(), state.name(), state.kind(), status, state.notes(), output, state.serviceId())
+                    .result();
             return new Check(changed, definition, isSeparate, isFromFile);
         }
     }

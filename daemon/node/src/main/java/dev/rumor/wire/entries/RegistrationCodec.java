@@ -1,7 +1,5 @@
 package dev.rumor.wire.entries;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.CheckDefinition;
@@ -10,6 +8,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.TaggedAddress;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.wire.OlderServices;
 import dev.rumor.proto.entries.v1.AddressEntry;
 import dev.rumor.proto.entries.v1.CheckEntry;
@@ -158,14 +157,15 @@ public final class RegistrationCodec {
     }
 
     private static CheckState state(CheckEntry check, String serviceId) {
-        return RESULTS.check(
-                check.getId(),
-                check.getName(),
-                check.getKind(),
-                CheckStatus.parse(check.getStatus()),
-                check.getNotes(),
-                check.getOutput(),
-                serviceId);
+        return new Contents.OfCheckState(
+                        check.getId(),
+                        check.getName(),
+                        check.getKind(),
+                        CheckStatus.parse(check.getStatus()),
+                        check.getNotes(),
+                        check.getOutput(),
+                        serviceId)
+                .result();
     }
 
     private static CheckDefinition definition(PrivateCheck fields, CheckState state) {

@@ -1,10 +1,10 @@
 package dev.rumor.broadcasts.consumers;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.HandlingReply;
 import java.util.List;
@@ -27,7 +27,7 @@ class BatchResultsTest {
 
     @Test
     void eachProcessCountsOnceForAllTopicsUnlessOneHasFailed() {
-        ConsumerResult failed = RESULTS.result("n2", "purge", State.FAILED, "failed");
+        ConsumerResult failed = ConsumerResults.result("n2", "purge", State.FAILED, "failed");
         var byTopic = Map.of("a", List.of(handled("n1", 2), handled("n2", 2)), "b", List.of(handled("n1", 3), failed));
 
         assertThat(BatchResults.combine(new TreeMap<>(byTopic))).containsExactly(handled("n1", 3), failed);

@@ -1,6 +1,5 @@
 package dev.rumor.keys.history;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +9,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaEffect;
 import dev.rumor.state.entry.Attributes;
@@ -222,7 +222,7 @@ class StoredHistoryTest {
         host.write(System.currentTimeMillis() + 3_600_000, "p/future", "1");
 
         var planned = plan(revert, true);
-        assertThat(planned.skipped()).isEqualTo(RESULTS.skipped(List.of("p/future"), 1, true));
+        assertThat(planned.skipped()).isEqualTo(new Contents.OfSkipped(List.of("p/future"), 1, true).result());
         assertThat(planned.plan().steps()).map(RevertPlan.Step::key).containsExactly("p/a");
         assertThatThrownBy(() -> plan(toNow("p/future"), true)).hasMessageContaining("none of these");
     }

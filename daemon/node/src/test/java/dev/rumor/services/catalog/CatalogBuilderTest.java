@@ -3,7 +3,6 @@ package dev.rumor.services.catalog;
 import static dev.rumor.client.CheckStatus.CRITICAL;
 import static dev.rumor.client.CheckStatus.PASSING;
 import static dev.rumor.client.CheckStatus.WARNING;
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -13,6 +12,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Member;
@@ -42,7 +42,8 @@ class CatalogBuilderTest {
     }
 
     private static void add(CatalogBuilder builder, String member, String service, CheckStatus status) {
-        Check check = new Check(RESULTS.check("c", "c", "ttl", status, "", "", service), null, false, false);
+        Check check = new Check(
+                new Contents.OfCheckState("c", "c", "ttl", status, "", "", service).result(), null, false, false);
         Registration entry = new Registration(ServiceDefinition.of(service, 1), false, Map.of(), List.of(check));
         builder.setEntry(member, RegistrationStore.path(service), Optional.of(entry), Instant.EPOCH);
     }
@@ -75,7 +76,7 @@ class CatalogBuilderTest {
     @Test
     void theEntriesOfAnExternalNodeCanArriveInAnyOrder() {
         ExternalNode node = external("x", "one");
-        CheckState state = RESULTS.check("c", "c", "stated", WARNING, "", "", "db");
+        CheckState state = new Contents.OfCheckState("c", "c", "stated", WARNING, "", "", "db").result();
         addExternal(new ExternalEntry(node, null, new ExternalNode.Check(state, "{}")));
         assertThat(withAbsent("").services()).isEmpty();
 

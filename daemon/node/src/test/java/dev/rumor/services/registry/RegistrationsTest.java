@@ -1,6 +1,5 @@
 package dev.rumor.services.registry;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.wire.entries.Registration;
 import java.time.Duration;
 import java.util.Collections;
@@ -21,7 +21,7 @@ class RegistrationsTest {
     private static final List<Registration.Check> CHECKS = Collections.nCopies(
             256,
             new Registration.Check(
-                    RESULTS.check("c", "c", "ttl", CheckStatus.PASSING, "", "", ""),
+                    new Contents.OfCheckState("c", "c", "ttl", CheckStatus.PASSING, "", "", "").result(),
                     CheckDefinition.ttl(Duration.ofHours(1)),
                     false,
                     false));

@@ -1,6 +1,5 @@
 package dev.rumor.tcp.clients;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +13,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.wire.Release;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
@@ -173,7 +173,7 @@ class ClientHandlerTest {
     @Test
     void aClientCanRequestTheReceiptsOfARecord() {
         RecordId id = client.broadcast("", bytes("a"));
-        assertThat(client.receipts(id)).isEqualTo(RESULTS.receipts(1, 1, List.of()));
+        assertThat(client.receipts(id)).isEqualTo(new Contents.OfReceipts(1, 1, List.of()).result());
         RecordId unknown = new RecordId("n9~000001", 2);
         assertThatThrownBy(() -> client.receipts(unknown))
                 .hasMessage("this node does not know which members have stored " + unknown);

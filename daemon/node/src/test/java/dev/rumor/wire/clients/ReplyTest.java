@@ -1,6 +1,5 @@
 package dev.rumor.wire.clients;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -51,6 +50,8 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.RestartRequest;
 import dev.rumor.client.internal.ClusterResults;
+import dev.rumor.client.internal.ConsumerResults;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.internal.Wrapping;
@@ -88,7 +89,7 @@ class ReplyTest {
     private static final RecordId ID = new RecordId(ORIGIN, SampleMessages.FIRST);
     private static final Instant TIME = Instant.ofEpochMilli(SampleMessages.MILLIS);
     private static final Wait WAIT = Wait.all(Duration.ofSeconds(1));
-    private static final Receipts RECEIPTS = RESULTS.receipts(1, 2, List.of("db"));
+    private static final Receipts RECEIPTS = new Contents.OfReceipts(1, 2, List.of("db")).result();
     private static final RolloutCall STATUS =
             new RolloutCall(RolloutVerb.STATUS, "r1", Optional.empty(), OptionalInt.empty(), "");
     private static final ClusterOperations.Eviction EVICTION = new ClusterOperations.Eviction("db", false, "", false);
@@ -117,8 +118,11 @@ class ReplyTest {
                         true, Optional.empty(), Map.of(), Map.of(), ClusterResults.keys(1, 2, 3, 4, 5, 6, "db", "")),
                 List.of(),
                 List.of("seed"));
-        KeyValue value = RESULTS.value("k", new byte[] {'v'}, ID, TIME, Optional.of(TIME), true, KeyAttributes.NONE);
-        KeyValue deleted = RESULTS.value("k", null, ID, TIME, Optional.empty(), false, KeyAttributes.NONE);
+        KeyValue value = new Contents.OfKeyValue(
+                        "k", new byte[] {'v'}, ID, TIME, Optional.of(TIME), true, KeyAttributes.NONE)
+                .result();
+        KeyValue deleted =
+                new Contents.OfKeyValue("k", null, ID, TIME, Optional.empty(), false, KeyAttributes.NONE).result();
         List<KeyEvent> events = List.of(
                 new KeyEvent.Reset(),
                 new KeyEvent.Changed(value),
@@ -127,7 +131,8 @@ class ReplyTest {
         List<Reply> replies = List.of(
                 new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
                 accepted(true, Wait.local()),
-                new Reply.Written(9, RESULTS.acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
+                new Reply.Written(
+                        9, new Contents.OfAcknowledgement(ID, 1, false, Optional.of(RECEIPTS)).result(), WAIT),
                 result(
                         15,
                         RolloutOperations.CONTROL,
@@ -154,7 +159,10 @@ class ReplyTest {
                 result(5, ClusterOperations.STATUS, overview(status, member)),
                 result(7, ClusterOperations.LEAVE, "web-1"),
                 result(8, ClusterOperations.EVICT, EVICTION, new Session.Evicted("", false)),
-                result(90, AccessOperations.SUBMIT, RESULTS.accessResult(2, Map.of("db", "is absent"), true)),
+                result(
+                        90,
+                        AccessOperations.SUBMIT,
+                        new Contents.OfAccessResult(2, Map.of("db", "is absent"), true).result()),
                 new Reply.Service(13, true),
                 new Reply.Catalog(14, catalog()),
                 result(17, ClusterOperations.DIAGNOSIS, new Session.Diagnosed(diagnosis(member), Optional.empty())),
@@ -169,9 +177,10 @@ class ReplyTest {
                 new Reply.Backup(60, backupPart()),
                 new Reply.Purged(
                         61,
-                        RESULTS.purged(
-                                RESULTS.acknowledgement(ID, 1, false, Optional.of(RECEIPTS)),
-                                List.of(Purged.RECORD_LOG)),
+                        new Contents.OfPurged(
+                                        new Contents.OfAcknowledgement(ID, 1, false, Optional.of(RECEIPTS)).result(),
+                                        List.of(Purged.RECORD_LOG))
+                                .result(),
                         WAIT));
         checkGolden(Stream.of(replies.stream(), repliesAboutDeployments(value), repliesAboutConsumers())
                 .flatMap(each -> each)
@@ -179,17 +188,18 @@ class ReplyTest {
     }
 
     private static Stream<Reply> repliesAboutConsumers() {
-        Handling handling = RESULTS.handling(
-                ID,
-                List.of(Wrapping.wrap(
-                        ConsumerResult.class,
-                        HandlingReply.Result.newBuilder()
-                                .setHost("db")
-                                .setName("purge")
-                                .setState("handled")
-                                .setDescription("handled")
-                                .setReply("ok")
-                                .build())));
+        Handling handling = new Contents.OfHandling(
+                        ID,
+                        List.of(Wrapping.wrap(
+                                ConsumerResult.class,
+                                HandlingReply.Result.newBuilder()
+                                        .setHost("db")
+                                        .setName("purge")
+                                        .setState("handled")
+                                        .setDescription("handled")
+                                        .setReply("ok")
+                                        .build())))
+                .result();
         ConsumerStatus status = Wrapping.wrap(
                 ConsumerStatus.class,
                 ConsumersReply.Status.newBuilder()
@@ -200,7 +210,7 @@ class ReplyTest {
                         .setState("failing")
                         .setDescription("failing: exit code 1")
                         .setLag(3)
-                        .setLastFailure(Wrapping.message(RESULTS.failure(ID, "exit code 1", TIME)))
+                        .setLastFailure(Wrapping.message(ConsumerResults.failure(ID, "exit code 1", TIME)))
                         .setExpiryMs(3_600_000)
                         .build());
         return Stream.of(
@@ -220,7 +230,8 @@ class ReplyTest {
                                         .setDirectory("/etc/nginx")
                                         .setState("running")
                                         .setDescription("running")
-                                        .setInstalled(Wrapping.message(RESULTS.change(ID, TIME, "4f2a9c1", true)))
+                                        .setInstalled(
+                                                Wrapping.message(ConsumerResults.change(ID, TIME, "4f2a9c1", true)))
                                         .build()))),
                 result(106, JobOperations.AWAIT, handling.consumers()),
                 result(107, JobOperations.RETAIN, true),
@@ -235,7 +246,7 @@ class ReplyTest {
     }
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {
-        Acknowledgement written = RESULTS.acknowledgement(ID, 1, false, Optional.of(RECEIPTS));
+        Acknowledgement written = new Contents.OfAcknowledgement(ID, 1, false, Optional.of(RECEIPTS)).result();
         List<SchemaReport.Violation> violations = List.of(KeyResults.violation("k", "no number"));
         return Stream.of(
                 result(
@@ -250,7 +261,7 @@ class ReplyTest {
                         82,
                         KeyOperations.SET_SCHEMA,
                         new KeyOperations.SchemaChange<>(SchemaRule.ofJsonSchema("k", "{}"), "", WAIT),
-                        RESULTS.schemaReport(written, 3, 2, 1, violations)),
+                        new Contents.OfSchemaReport(written, 3, 2, 1, violations).result()),
                 result(
                         83,
                         KeyOperations.DELETE_SCHEMA,
@@ -286,8 +297,9 @@ class ReplyTest {
                 ID.toString(),
                 KeyUsage.Received.STAGED,
                 Optional.of(command));
-        return RESULTS.usage(
-                "k", false, List.of(KeyResults.host("db", KeyUsage.HostState.SILENT, List.of(client), true)));
+        return new Contents.OfKeyUsage(
+                        "k", false, List.of(KeyResults.host("db", KeyUsage.HostState.SILENT, List.of(client), true)))
+                .result();
     }
 
     @Test
@@ -340,23 +352,32 @@ class ReplyTest {
 
     private static HistoryPage historyPage(KeyValue value) {
         Optional<Author> author = Optional.of(new Author("ops", true));
-        HistoryEntry entry = RESULTS.historyEntry(
-                RESULTS.value(
-                        value.key(), value.value(), ID, TIME, value.expires(), true, KeyAttributes.NONE.withFlags(7)),
-                author,
-                "why",
-                true,
-                false);
-        return RESULTS.historyPage(List.of(entry), "next", Optional.of(TIME));
+        HistoryEntry entry = new Contents.OfHistoryEntry(
+                        new Contents.OfKeyValue(
+                                        value.key(),
+                                        value.value(),
+                                        ID,
+                                        TIME,
+                                        value.expires(),
+                                        true,
+                                        KeyAttributes.NONE.withFlags(7))
+                                .result(),
+                        author,
+                        "why",
+                        true,
+                        false)
+                .result();
+        return new Contents.OfHistoryPage(List.of(entry), "next", Optional.of(TIME)).result();
     }
 
     private static RevertReport reverted() {
         RevertPlan.Step step = KeyResults.step("k", Optional.of(ID), Optional.of(ID));
-        Acknowledgement written = RESULTS.acknowledgement(ID, 1, true, Optional.empty());
-        return RESULTS.revertReport(
-                KeyResults.plan("plan", List.of(step), 3, 0, 2),
-                RESULTS.skipped(List.of(), 0, false),
-                Optional.of(written));
+        Acknowledgement written = new Contents.OfAcknowledgement(ID, 1, true, Optional.empty()).result();
+        return new Contents.OfRevertReport(
+                        KeyResults.plan("plan", List.of(step), 3, 0, 2),
+                        new Contents.OfSkipped(List.of(), 0, false).result(),
+                        Optional.of(written))
+                .result();
     }
 
     private static RolloutInfo.Builder rollout() {
@@ -412,11 +433,14 @@ class ReplyTest {
     }
 
     private static CatalogBatch catalog() {
-        List<CheckState> checks = List.of(RESULTS.check("c", "n", "ttl", CheckStatus.WARNING, "a", "b", "web"));
-        CatalogMember member =
-                RESULTS.catalogMember("web-1", ORIGIN, "10.0.0.1", 7400, "0.3.0", Map.of("z", "a"), true, checks, TIME);
-        ServiceInstance instance =
-                RESULTS.instance(member, ServiceDefinition.of("web", 80), checks, CheckStatus.CRITICAL, TIME);
+        List<CheckState> checks =
+                List.of(new Contents.OfCheckState("c", "n", "ttl", CheckStatus.WARNING, "a", "b", "web").result());
+        CatalogMember member = new Contents.OfCatalogMember(
+                        "web-1", ORIGIN, "10.0.0.1", 7400, "0.3.0", Map.of("z", "a"), true, checks, TIME)
+                .result();
+        ServiceInstance instance = new Contents.OfServiceInstance(
+                        member, ServiceDefinition.of("web", 80), checks, CheckStatus.CRITICAL, TIME)
+                .result();
         return new CatalogBatch(List.of(instance), List.of(member), true, true);
     }
 
@@ -447,7 +471,7 @@ class ReplyTest {
 
     private static Reply accepted(boolean isReached, Wait waitFor) {
         Optional<Receipts> receipts = isReached ? Optional.empty() : Optional.of(RECEIPTS);
-        return new Reply.Accepted(2, RESULTS.acknowledgement(ID, 2, isReached, receipts), waitFor);
+        return new Reply.Accepted(2, new Contents.OfAcknowledgement(ID, 2, isReached, receipts).result(), waitFor);
     }
 
     @Test
@@ -466,7 +490,7 @@ class ReplyTest {
     }
 
     private static ReceivedRecord record(String topic, byte[] payload) {
-        return RESULTS.record(ID, topic, payload, TIME);
+        return new Contents.OfReceivedRecord(ID, topic, payload, TIME, "").result();
     }
 
     private static Reply records(List<ReceivedRecord> records) {

@@ -3,7 +3,6 @@ package dev.rumor.trial.history;
 import static dev.rumor.client.Wait.Quorum.ALL;
 import static dev.rumor.client.Wait.Quorum.LOCAL;
 import static dev.rumor.client.Wait.Quorum.MAJORITY;
-import static dev.rumor.client.internal.Results.RESULTS;
 import static dev.rumor.trial.history.Anomaly.Kind.ANSWER_WITHOUT_CLUSTER;
 import static dev.rumor.trial.history.Anomaly.Kind.DELETED_KEY_RETURNED;
 import static dev.rumor.trial.history.Anomaly.Kind.LOST_WRITE;
@@ -22,6 +21,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait.Quorum;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.trial.history.Anomaly.Kind;
 import dev.rumor.trial.history.Operation.Change;
 import dev.rumor.trial.history.Operation.Killed;
@@ -173,8 +173,9 @@ class RoundCheckerTest {
     @Test
     void aDamagedValueHasAnotherLabel() {
         byte[] bytes = Values.bytes("v7-100");
-        KeyValue value = RESULTS.value(
-                "k", bytes, new RecordId("n1~000000", 1), at(0), Optional.empty(), false, KeyAttributes.NONE);
+        KeyValue value = new Contents.OfKeyValue(
+                        "k", bytes, new RecordId("n1~000000", 1), at(0), Optional.empty(), false, KeyAttributes.NONE)
+                .result();
         assertThat(Values.label(value)).isEqualTo("v7-100");
         bytes[99]++;
         assertThat(Values.label(value)).startsWith("damaged value");

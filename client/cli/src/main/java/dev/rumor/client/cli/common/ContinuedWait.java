@@ -1,13 +1,12 @@
 package dev.rumor.client.cli.common;
 
-import static dev.rumor.client.internal.Results.RESULTS;
-
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.Handling;
 import dev.rumor.client.Member;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.internal.ConsumerResults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +111,7 @@ public final class ContinuedWait {
             gone.removeAll(members());
             all.forEach(each -> gone.remove(each.host()));
             String description = "unknown: it has left the cluster while the sender's daemon restarted";
-            gone.forEach(host -> all.add(RESULTS.result(host, "", State.UNKNOWN, description)));
+            gone.forEach(host -> all.add(ConsumerResults.result(host, "", State.UNKNOWN, description)));
         }
         return all;
     }

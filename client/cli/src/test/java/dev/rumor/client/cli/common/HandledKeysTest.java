@@ -1,9 +1,9 @@
 package dev.rumor.client.cli.common;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.internal.ConsumerResults;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
@@ -45,7 +45,7 @@ class HandledKeysTest {
 
     private static List<ConsumerResult> results(String states) {
         return Stream.of(states.split(" "))
-                .map(each -> RESULTS.result(
+                .map(each -> ConsumerResults.result(
                         "n1", "job:shop", ConsumerResult.State.valueOf(each.toUpperCase(Locale.ROOT)), each))
                 .toList();
     }

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.formats;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.text.HiddenValues;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -35,8 +35,9 @@ class KeyDiffTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Output out = Stdio.of(InputStream.nullInputStream(), bytes, bytes).out();
         RecordId id = RecordId.parse("n1~k3f9x2/ebnjl7dk1z40");
-        KeyValue old = RESULTS.value(
-                "k", before.getBytes(UTF_8), id, Instant.EPOCH, Optional.empty(), false, KeyAttributes.NONE);
+        KeyValue old = new Contents.OfKeyValue(
+                        "k", before.getBytes(UTF_8), id, Instant.EPOCH, Optional.empty(), false, KeyAttributes.NONE)
+                .result();
         new KeyDiff(out, false, HiddenValues.NONE).print(KeyChange.set("k", after.getBytes(UTF_8)), old);
         out.flush();
         return bytes.toString(UTF_8).lines().toList();

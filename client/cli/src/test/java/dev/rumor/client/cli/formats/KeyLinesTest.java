@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.formats;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -13,6 +12,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.client.cli.FakeKeys;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.client.json.JsonFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -195,14 +195,15 @@ class KeyLinesTest {
 
     private static String exported(KeyChange change, Instant expires) {
         RecordId id = new RecordId("n1~00000a", 1);
-        return JsonFormat.value(RESULTS.value(
-                        change.key(),
-                        change.value(),
-                        id,
-                        Instant.EPOCH,
-                        Optional.ofNullable(expires),
-                        change.whileUp(),
-                        KeyAttributes.NONE))
+        return JsonFormat.value(new Contents.OfKeyValue(
+                                change.key(),
+                                change.value(),
+                                id,
+                                Instant.EPOCH,
+                                Optional.ofNullable(expires),
+                                change.whileUp(),
+                                KeyAttributes.NONE)
+                        .result())
                 + "\n";
     }
 

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.watch;
 
-import static dev.rumor.client.internal.Results.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.FakeDaemon;
@@ -17,6 +16,7 @@ import dev.rumor.client.cli.files.KeyFiles;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyStateBuilder;
 import dev.rumor.client.cli.state.KeyStateReader;
+import dev.rumor.client.internal.Contents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -133,16 +133,17 @@ abstract class WatchScenario {
         for (String write : halves[0].split(" ")) {
             String[] parts = write.split("[=@*!]");
             int time = Integer.parseInt(parts[2]);
-            KeyValue value = RESULTS.value(
-                    PREFIX + parts[0],
-                    parts[1].isEmpty() ? null : parts[1].getBytes(UTF_8),
-                    new RecordId(FakeDaemon.ORIGIN, time),
-                    Instant.ofEpochSecond(time),
-                    Optional.empty(),
-                    false,
-                    KeyAttributes.NONE
-                            .withRollout(write.endsWith("*") ? "r" : "")
-                            .withRevert(write.endsWith("!")));
+            KeyValue value = new Contents.OfKeyValue(
+                            PREFIX + parts[0],
+                            parts[1].isEmpty() ? null : parts[1].getBytes(UTF_8),
+                            new RecordId(FakeDaemon.ORIGIN, time),
+                            Instant.ofEpochSecond(time),
+                            Optional.empty(),
+                            false,
+                            KeyAttributes.NONE
+                                    .withRollout(write.endsWith("*") ? "r" : "")
+                                    .withRevert(write.endsWith("!")))
+                    .result();
             if (!isFirst || !value.isDeleted()) {
                 builder.handle(new KeyEvent.Changed(value));
             }
