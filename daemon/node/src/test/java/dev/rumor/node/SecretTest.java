@@ -90,11 +90,9 @@ class SecretTest {
     @Test
     void aClientWithoutATokenLearnsWhatItNeeds() throws IOException {
         Rumor node = startSecured("n1");
-        try (RumorClient client = RumorClient.connect(node.address(), TIMEOUT)) {
-            assertThatThrownBy(client::status)
-                    .isInstanceOf(RumorException.class)
-                    .hasMessageContaining("this node needs credentials: use --token-file");
-        }
+        assertThatThrownBy(() -> RumorClient.connect(node.address(), TIMEOUT))
+                .isInstanceOf(RumorException.class)
+                .hasMessageContaining("this node needs credentials: use --token-file");
         assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(1);
     }
 
