@@ -3,7 +3,6 @@ package dev.rumor.client;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
 /// ```
 ///
 /// @param rollout the wanted values, including unchanged ones, and the stages
-/// @param attributes the flags of the values, by key; other keys get none
 /// @param deadline the time after which the daemon aborts the deployment; zero for 30 minutes plus the soak times
 ///     and the turns of jobs
 /// @param allowsUntested whether a key that has users may change without a test
@@ -26,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record DeployPlan(
         RolloutPlan rollout,
-        Map<String, KeyAttributes> attributes,
+
         Optional<Prune> prune,
         Duration deadline,
         boolean allowsUntested,
@@ -47,7 +45,6 @@ public record DeployPlan(
 
     public DeployPlan {
         Arguments.required(rollout, "rollout");
-        attributes = Map.copyOf(Arguments.required(attributes, "attributes"));
         Arguments.required(prune, "prune");
         Arguments.required(deadline, "deadline");
         approvals = List.copyOf(Arguments.allRequired(approvals, "approvals"));
@@ -60,7 +57,7 @@ public record DeployPlan(
     }
 
     public static DeployPlan of(RolloutPlan rollout) {
-        return new DeployPlan(rollout, Map.of(), Optional.empty(), Duration.ZERO, false, List.of(), List.of());
+        return new DeployPlan(rollout, Optional.empty(), Duration.ZERO, false, List.of(), List.of());
     }
 
     public List<KeyChange> changes() {
@@ -73,14 +70,11 @@ public record DeployPlan(
 
     /// Whether a key already has the value and the flags that a change of this plan would give it.
     public boolean isUnchanged(KeyChange change, KeyValue value) {
-        KeyChange same = KeyChange.set(value.key(), value.value());
+        KeyChange same = KeyChange.set(value.key(), value.value())
+                .flags(value.attributes().flags());
         return (change.equals(same) || change.equals(same.ifMatch(value.id())))
                 && value.expires().isEmpty()
-                && !value.whileUp()
-                && value.attributes().flags()
-                        == attributes
-                                .getOrDefault(change.key(), KeyAttributes.NONE)
-                                .flags();
+                && !value.whileUp();
     }
 
     /// See [RolloutStage#parseList].
@@ -101,11 +95,7 @@ public record DeployPlan(
     }
 
     private DeployPlan with(RolloutPlan changed) {
-        return new DeployPlan(changed, attributes, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
-    }
-
-    public DeployPlan attributes(Map<String, KeyAttributes> byKey) {
-        return new DeployPlan(rollout, byKey, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
+        return new DeployPlan(changed, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan services(List<String> names) {
@@ -122,24 +112,23 @@ public record DeployPlan(
     }
 
     public DeployPlan prune(Prune rule) {
-        return new DeployPlan(
-                rollout, attributes, Optional.of(rule), deadline, allowsUntested, approvals, uncheckedSyntax);
+        return new DeployPlan(rollout, Optional.of(rule), deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan deadline(Duration afterStart) {
-        return new DeployPlan(rollout, attributes, prune, afterStart, allowsUntested, approvals, uncheckedSyntax);
+        return new DeployPlan(rollout, prune, afterStart, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan allowUntested(boolean isAllowed) {
-        return new DeployPlan(rollout, attributes, prune, deadline, isAllowed, approvals, uncheckedSyntax);
+        return new DeployPlan(rollout, prune, deadline, isAllowed, approvals, uncheckedSyntax);
     }
 
     /// @param stageNumbers the first stage has the number 1
     public DeployPlan approveAfter(List<Integer> stageNumbers) {
-        return new DeployPlan(rollout, attributes, prune, deadline, allowsUntested, stageNumbers, uncheckedSyntax);
+        return new DeployPlan(rollout, prune, deadline, allowsUntested, stageNumbers, uncheckedSyntax);
     }
 
     public DeployPlan skipSyntaxCheck(List<String> patterns) {
-        return new DeployPlan(rollout, attributes, prune, deadline, allowsUntested, approvals, patterns);
+        return new DeployPlan(rollout, prune, deadline, allowsUntested, approvals, patterns);
     }
 }

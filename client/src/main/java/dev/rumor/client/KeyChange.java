@@ -16,7 +16,9 @@ import java.util.Optional;
 ///     node leaves the cluster
 /// @param expected if present, the key is written only if its current value has this id, or if it does not exist
 ///     and this text is empty
-public record KeyChange(String key, byte[] value, Duration ttl, boolean whileUp, Optional<String> expected) {
+/// @param flags see [KeyAttributes#flags]; a deletion ignores them
+public record KeyChange(
+        String key, byte[] value, Duration ttl, boolean whileUp, Optional<String> expected, long flags) {
 
     public KeyChange {
         Arguments.required(key, "key");
@@ -25,30 +27,34 @@ public record KeyChange(String key, byte[] value, Duration ttl, boolean whileUp,
     }
 
     public static KeyChange set(String key, byte[] value) {
-        return new KeyChange(key, value, Duration.ZERO, false, Optional.empty());
+        return new KeyChange(key, value, Duration.ZERO, false, Optional.empty(), 0);
     }
 
     public static KeyChange delete(String key) {
-        return new KeyChange(key, null, Duration.ZERO, false, Optional.empty());
+        return new KeyChange(key, null, Duration.ZERO, false, Optional.empty(), 0);
     }
 
     public KeyChange ttl(Duration ttl) {
-        return new KeyChange(key, value, ttl, whileUp, expected);
+        return new KeyChange(key, value, ttl, whileUp, expected, flags);
     }
 
     public KeyChange whileUp(boolean isWhileUp) {
-        return new KeyChange(key, value, ttl, isWhileUp, expected);
+        return new KeyChange(key, value, ttl, isWhileUp, expected, flags);
+    }
+
+    public KeyChange flags(long newFlags) {
+        return new KeyChange(key, value, ttl, whileUp, expected, newFlags);
     }
 
     /// Writes the key only if its current value has this id.
     public KeyChange ifMatch(RecordId id) {
         Arguments.required(id, "id");
-        return new KeyChange(key, value, ttl, whileUp, Optional.of(id.toString()));
+        return new KeyChange(key, value, ttl, whileUp, Optional.of(id.toString()), flags);
     }
 
     /// Writes the key only if it does not exist.
     public KeyChange ifAbsent() {
-        return new KeyChange(key, value, ttl, whileUp, Optional.of(""));
+        return new KeyChange(key, value, ttl, whileUp, Optional.of(""), flags);
     }
 
     /// Compares the content of the value, unlike the default method of a Java record.
@@ -59,6 +65,7 @@ public record KeyChange(String key, byte[] value, Duration ttl, boolean whileUp,
                 && ttl.equals(that.ttl)
                 && whileUp == that.whileUp
                 && expected.equals(that.expected)
+                && flags == that.flags
                 && Arrays.equals(value, that.value);
     }
 

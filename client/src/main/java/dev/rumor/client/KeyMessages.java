@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,7 +20,7 @@ final class KeyMessages {
 
     private KeyMessages() {}
 
-    static WriteRequest toProtobuf(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
+    static WriteRequest toProtobuf(List<KeyChange> changes, Wait wait) {
         BroadcastRequest waiting = RecordMessages.toProtobuf(wait).build();
         WriteRequest.Builder request = WriteRequest.newBuilder();
         if (waiting.hasWait()) {
@@ -30,9 +29,7 @@ final class KeyMessages {
         for (KeyChange change : changes) {
             dev.rumor.proto.client.v2.KeyChange.Builder each = request.addChangesBuilder()
                     .setKey(change.key())
-                    .setFlags(attributes
-                            .getOrDefault(change.key(), KeyAttributes.NONE)
-                            .flags())
+                    .setFlags(change.flags())
                     .setTtlMs(change.ttl().toMillis())
                     .setWhileUp(change.whileUp());
             if (change.value() != null) {
@@ -60,7 +57,8 @@ final class KeyMessages {
                 change.hasValue() ? change.getValue().toByteArray() : null,
                 Duration.ofMillis(change.getTtlMs()),
                 change.getWhileUp(),
-                change.hasExpected() ? Optional.of(change.getExpected()) : Optional.empty());
+                change.hasExpected() ? Optional.of(change.getExpected()) : Optional.empty(),
+                change.getFlags());
     }
 
     static KeyValue fromProtobuf(dev.rumor.proto.client.v2.KeyValue value, KeyAttributes attributes) {

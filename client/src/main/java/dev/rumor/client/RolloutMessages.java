@@ -6,7 +6,6 @@ import dev.rumor.proto.client.v2.DeploySpec;
 import dev.rumor.proto.client.v2.RolloutRequest;
 import dev.rumor.proto.client.v2.RolloutSpec;
 import dev.rumor.proto.client.v2.WriteRequest;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,13 +20,13 @@ final class RolloutMessages {
     }
 
     static RolloutRequest.Builder request(RolloutVerb verb, DeployPlan plan) {
-        RolloutRequest.Builder request = request(verb, "").setPlan(toProtobuf(plan.rollout(), plan.attributes()));
+        RolloutRequest.Builder request = request(verb, "").setPlan(toProtobuf(plan.rollout()));
         DeploySpec deployment = toProtobuf(plan);
         return deployment.getSerializedSize() > 0 ? request.setDeployment(deployment) : request;
     }
 
-    private static RolloutSpec toProtobuf(RolloutPlan plan, Map<String, KeyAttributes> attributes) {
-        WriteRequest write = KeyMessages.toProtobuf(plan.changes(), attributes, Wait.local());
+    private static RolloutSpec toProtobuf(RolloutPlan plan) {
+        WriteRequest write = KeyMessages.toProtobuf(plan.changes(), Wait.local());
         return RolloutSpec.newBuilder()
                 .addAllChanges(write.getChangesList())
                 .addAllStages(plan.stages().stream().map(RolloutStage::toString).toList())

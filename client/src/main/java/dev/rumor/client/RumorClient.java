@@ -598,47 +598,27 @@ public final class RumorClient implements AutoCloseable {
     /// @throws RumorException with [RumorException.Kind#CONDITION_FAILED] if a key does not have the expected
     /// value
     public Acknowledgement write(List<KeyChange> changes, Wait wait) {
-        return write(changes, Map.of(), wait);
-    }
-
-    /// Like [#write(List, Wait)], and stores attributes with the values.
-    ///
-    /// @param attributes by key; other keys get none
-    public Acknowledgement write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
-        return write(changes, attributes, "", wait);
+        return write(changes, "", wait);
     }
 
     /// Like [#write(List, Wait)], and stores the reason for the write in the history.
     ///
     /// @param message at most 1,024 bytes; may be empty
     public Acknowledgement write(List<KeyChange> changes, String message, Wait wait) {
-        return write(changes, Map.of(), message, wait);
+        return write(changes, message, wait, false);
     }
 
-    /// Writes keys with both attributes and a message.
-    public Acknowledgement write(
-            List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait) {
-        return write(changes, attributes, message, wait, false);
+    /// Like [#write(List, String, Wait)], for values from a backup. No [SchemaRule] applies to those of an admin.
+    public Acknowledgement restore(List<KeyChange> changes, String message, Wait wait) {
+        return write(changes, message, wait, true);
     }
 
-    /// Like [#write(List, Map, String, Wait)], for values from a backup. No [SchemaRule] applies to those of an admin.
-    public Acknowledgement restore(
-            List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait) {
-        return write(changes, attributes, message, wait, true);
-    }
+    private Acknowledgement write(List<KeyChange> changes, String message, Wait wait, boolean isRestore) {
 
-    private Acknowledgement write(
-            List<KeyChange> changes,
-            Map<String, KeyAttributes> attributes,
-            String message,
-            Wait wait,
-            boolean isRestore) {
         Arguments.required(message, "message");
-        Arguments.required(attributes, "attributes");
         Arguments.allRequired(changes, "changes");
         Arguments.required(wait, "wait");
-        ClientRequest.Builder request =
-                ClientRequest.newBuilder().setWrite(KeyMessages.toProtobuf(changes, attributes, wait));
+        ClientRequest.Builder request = ClientRequest.newBuilder().setWrite(KeyMessages.toProtobuf(changes, wait));
         if (isRestore || !message.isEmpty()) {
             request.getWriteBuilder().setMessage(message).setRestore(isRestore);
         }

@@ -94,7 +94,7 @@ class NullArgumentsTest {
         assertNames("origin", () -> new RecordId(null, 1));
         assertNames("ttl", () -> KeyChange.delete("a").ttl(null));
         assertNames("id", () -> KeyChange.delete("a").ifMatch(null));
-        assertNames("expected", () -> new KeyChange("a", BYTES, TIME, false, null));
+        assertNames("expected", () -> new KeyChange("a", BYTES, TIME, false, null, 0));
         assertNames("cursor", () -> ReadOptions.after(null));
         assertNames("from", () -> new ReadOptions(null, Optional.empty(), 0));
         assertNames("topic", () -> ReadOptions.now().topic(null), () -> new ReadOptions("now", null, 0));

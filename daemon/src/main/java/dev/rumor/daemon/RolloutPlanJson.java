@@ -3,7 +3,6 @@ package dev.rumor.daemon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RolloutPlan;
@@ -14,9 +13,7 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.consul.syntax.JsonFields;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import tools.jackson.core.StreamReadFeature;
@@ -40,7 +37,7 @@ final class RolloutPlanJson {
     /// @throws IllegalArgumentException with a sentence for the user
     static RolloutPlan rollout(byte[] body) {
         JsonFields json = JsonFields.parse(JSON, body);
-        RolloutPlan plan = commonFields(json);
+        RolloutPlan plan = commonFields(json, false);
         json.refuseOthers("the fields are changes, stages, soak, tolerate, services and message");
         return plan;
     }
@@ -48,15 +45,7 @@ final class RolloutPlanJson {
     /// @throws IllegalArgumentException with a sentence for the user
     static DeployPlan deployment(byte[] body) {
         JsonFields json = JsonFields.parse(JSON, body);
-        // The flags come first, because a change refuses the fields that were not read.
-        Map<String, KeyAttributes> flags = new HashMap<>();
-        for (JsonFields change : json.objects("changes")) {
-            if (change.has("flags")) {
-                flags.put(change.text("key"), KeyAttributes.NONE.withFlags(change.unsigned("flags")));
-            }
-        }
-        DeployPlan plan = DeployPlan.of(commonFields(json))
-                .attributes(flags)
+        DeployPlan plan = DeployPlan.of(commonFields(json, true))
                 .deadline(json.has("deadline") ? Quantity.parseTimeout(json.text("deadline")) : Duration.ZERO)
                 .allowUntested(json.flag("allow_untested"))
                 .approveAfter(json.integers("approve_after"))
@@ -75,9 +64,11 @@ final class RolloutPlanJson {
         return prune;
     }
 
-    private static RolloutPlan commonFields(JsonFields json) {
+    private static RolloutPlan commonFields(JsonFields json, boolean allowsFlags) {
         return new RolloutPlan(
-                json.objects("changes").stream().map(RolloutPlanJson::change).toList(),
+                json.objects("changes").stream()
+                        .map(each -> change(each, allowsFlags))
+                        .toList(),
                 RolloutStage.parseList(json.has("stages") ? json.text("stages") : RolloutPlan.DEFAULT_STAGES),
                 json.has("soak") ? Quantity.parseTimeout(json.text("soak")) : RolloutPlan.DEFAULT_SOAK,
                 json.integer("tolerate"),
@@ -85,7 +76,8 @@ final class RolloutPlanJson {
                 json.texts("services"));
     }
 
-    private static KeyChange change(JsonFields json) {
+    private static KeyChange change(JsonFields json, boolean allowsFlags) {
+        long flags = allowsFlags && json.has("flags") ? json.unsigned("flags") : 0;
         String key = unicode(json, "key");
         byte[] text = unicode(json, "value").getBytes(UTF_8);
         byte[] binary = json.bytes("value_base64");
@@ -97,7 +89,9 @@ final class RolloutPlanJson {
         if (Collections.frequency(List.of(json.has("value"), json.has("value_base64"), isDeleted), true) != 1) {
             throw new IllegalArgumentException("a change needs exactly one of 'value', 'value_base64' and 'deleted'");
         }
-        KeyChange change = isDeleted ? KeyChange.delete(key) : KeyChange.set(key, json.has("value") ? text : binary);
+        KeyChange change = isDeleted
+                ? KeyChange.delete(key)
+                : KeyChange.set(key, json.has("value") ? text : binary).flags(flags);
         if (!json.has("if_match")) {
             return ifAbsent ? change.ifAbsent() : change;
         } else if (ifAbsent) {

@@ -4,7 +4,6 @@ import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Handling;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
@@ -86,17 +85,10 @@ public interface Session {
 
     /// Writes keys. All changes become visible at the same time.
     default CompletableFuture<Written> write(List<KeyChange> changes, Wait wait) {
-        return write(changes, Map.of(), wait);
+        return write(changes, WriteNote.NONE, wait);
     }
 
-    /// @param attributes by key
-    default CompletableFuture<Written> write(
-            List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
-        return write(changes, attributes, WriteNote.NONE, wait);
-    }
-
-    CompletableFuture<Written> write(
-            List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait);
+    CompletableFuture<Written> write(List<KeyChange> changes, WriteNote note, Wait wait);
 
     History history();
 

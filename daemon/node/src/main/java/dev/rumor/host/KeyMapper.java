@@ -20,29 +20,27 @@ import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecordId;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Converts the types of `dev.rumor.state` to the public types of `dev.rumor.client`, and back.
 public final class KeyMapper {
 
-    /// @param attributes of those that a client has sent, pass only the flags
+    /// @param isRevert whether the change gets the mark of [KeyAttributes#isRevert]
     /// @param nowMillis milliseconds since 1970
-    public static Draft draft(KeyChange change, Map<String, KeyAttributes> attributes, long nowMillis) {
+    public static Draft draft(KeyChange change, boolean isRevert, long nowMillis) {
         // An embedded node accepts any duration, but a record can contain only a time that is not negative.
         long millis = Math.clamp(TimeUnit.MILLISECONDS.convert(change.ttl()), -nowMillis, Lifetime.NEVER - nowMillis);
         long expires = change.ttl().isZero() ? Lifetime.NEVER : nowMillis + millis;
-        KeyAttributes given = attributes.getOrDefault(change.key(), KeyAttributes.NONE);
-        Attributes stored = given.flags() == 0 || change.value() == null
+        Attributes stored = change.flags() == 0 || change.value() == null
                 ? Attributes.NONE
-                : Attributes.NONE.withFlags(given.flags());
+                : Attributes.NONE.withFlags(change.flags());
         return new Draft(
                 change.key(),
                 change.value(),
                 new Lifetime(change.whileUp(), expires),
                 change.expected().orElse(null),
-                given.isRevert() ? stored.asRevert() : stored);
+                isRevert ? stored.asRevert() : stored);
     }
 
     public static KeyValue value(KeyEntry entry) {

@@ -352,7 +352,7 @@ public final class Rumor implements AutoCloseable {
     /// Like [#write(List, Wait)], with a message for the history.
     public CompletableFuture<Acknowledgement> write(List<KeyChange> changes, String message, Wait wait) {
         requireNonNull(changes, "changes");
-        return forApplication(session.write(changes, Map.of(), note(message), requireNonNull(wait, "wait"))
+        return forApplication(session.write(changes, note(message), requireNonNull(wait, "wait"))
                 .thenApply(Session.Written::acknowledgement));
     }
 

@@ -10,7 +10,6 @@ import dev.rumor.api.RecordBatch;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Handling;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -94,15 +92,14 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     }
 
     @Override
-    public CompletableFuture<Written> write(
-            List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait) {
+    public CompletableFuture<Written> write(List<KeyChange> changes, WriteNote note, Wait wait) {
         long bytes = 0;
         for (KeyChange change : changes) {
             bytes += CHANGE_BYTES + change.key().length() + (change.value() == null ? 0 : change.value().length);
         }
         List<KeyChange> copies = CopiedValues.of(changes);
         // A large value can occupy twice its size, and the window must fill before the node refuses writes.
-        return inWindow(2 * bytes, wait, () -> super.write(copies, attributes, note, wait));
+        return inWindow(2 * bytes, wait, () -> super.write(copies, note, wait));
     }
 
     @Override

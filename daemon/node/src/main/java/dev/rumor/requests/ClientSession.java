@@ -24,7 +24,6 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Author;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Handling;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
@@ -167,11 +166,10 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
-    public CompletableFuture<Written> write(
-            List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait) {
+    public CompletableFuture<Written> write(List<KeyChange> changes, WriteNote note, Wait wait) {
         return start(answer -> keys.write(
                 changes,
-                attributes,
+                false,
                 note,
                 wait,
                 answer,

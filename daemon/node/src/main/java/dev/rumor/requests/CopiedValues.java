@@ -19,7 +19,12 @@ final class CopiedValues {
         return change.value() == null
                 ? change
                 : new KeyChange(
-                        change.key(), change.value().clone(), change.ttl(), change.whileUp(), change.expected());
+                        change.key(),
+                        change.value().clone(),
+                        change.ttl(),
+                        change.whileUp(),
+                        change.expected(),
+                        change.flags());
     }
 
     static DeployPlan of(DeployPlan plan) {

@@ -9,8 +9,6 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
-import dev.rumor.client.KeyAttributes;
-import dev.rumor.client.KeyChange;
 import dev.rumor.client.Purged;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
@@ -31,7 +29,6 @@ import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.rollout.RolloutProgress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -40,7 +37,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The requests of one client for earlier values.
@@ -210,9 +206,8 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
         Answer<RevertReport> answer = progress.answer();
         boolean isLast = index == plan.records() - 1;
         Wait wait = isLast ? progress.last() : Wait.local();
-        Map<String, KeyAttributes> attributes = progress.isMarked() ? marked(part) : part.attributes();
         CompletableFuture<Session.Written> write =
-                session.start(step -> keys.write(part.changes(), attributes, progress.note(), wait, step));
+                session.start(step -> keys.write(part.changes(), progress.isMarked(), progress.note(), wait, step));
         answer.onCancel(() -> write.cancel(false));
         write.whenComplete((result, failure) -> {
             if (failure != null
@@ -229,15 +224,6 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
                 write(progress, index + 1, written + part.changes().size());
             }
         });
-    }
-
-    private static Map<String, KeyAttributes> marked(RevertPlanner.Part part) {
-        return part.changes().stream()
-                .collect(Collectors.toMap(
-                        KeyChange::key,
-                        change -> part.attributes()
-                                .getOrDefault(change.key(), KeyAttributes.NONE)
-                                .withRevert(true)));
     }
 
     private static NodeException partial(String done, Throwable failure) {

@@ -9,7 +9,6 @@ import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Written;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
@@ -395,19 +394,14 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
     }
 
     /// Ignores the rules for values, which never block a revert or an undo.
-    void write(
-            List<KeyChange> changes,
-            Map<String, KeyAttributes> attributes,
-            WriteNote note,
-            Wait wait,
-            Answer<Written> answer) {
-        write(changes, attributes, note, wait, answer, Runnable::run);
+    void write(List<KeyChange> changes, boolean isRevert, WriteNote note, Wait wait, Answer<Written> answer) {
+        write(changes, isRevert, note, wait, answer, Runnable::run);
     }
 
     /// @param validation gets the write when the map accepts it; see [SchemaRequests#whenValid]
     void write(
             List<KeyChange> changes,
-            Map<String, KeyAttributes> attributes,
+            boolean isRevert,
             WriteNote note,
             Wait wait,
             Answer<Written> answer,
@@ -429,7 +423,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
                     || !rights.allows(Rights.Action.GET, first);
             answer.onCancel(keys().write(
                             changes,
-                            attributes,
+                            isRevert,
                             by,
                             wait,
                             answer.then(stored -> answer.succeeded(new Written(stored, existed)))));

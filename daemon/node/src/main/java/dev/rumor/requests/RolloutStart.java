@@ -4,7 +4,6 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
@@ -65,6 +64,9 @@ final class RolloutStart {
 
     /// Starts a plain rollout, which uses only [DeployPlan#rollout].
     void start(Answer<RolloutReport> answer) {
+        if (plan.changes().stream().anyMatch(change -> change.flags() != 0)) {
+            throw new NodeException(ErrorCode.INVALID, "a rollout cannot set flags");
+        }
         Rights rights = rights();
         check(change -> rights.changeDenial(change.key(), change.expected().isPresent()));
         requests.whenReady(
@@ -236,7 +238,9 @@ final class RolloutStart {
     private RolloutRequest request(
             List<KeyChange> changes, Map<String, List<Use>> uses, RolloutRequest.@Nullable Deployment terms) {
         RolloutPlan rollout = plan.rollout();
-        List<Draft> drafts = changes.stream().map(this::draft).toList();
+        List<Draft> drafts = changes.stream()
+                .map(change -> KeyMapper.draft(change, false, System.currentTimeMillis()))
+                .toList();
         List<String> stages =
                 rollout.stages().stream().map(RolloutStage::toString).toList();
         return new RolloutRequest(
@@ -248,11 +252,6 @@ final class RolloutStart {
                 uses,
                 plan.rollout().services(),
                 terms);
-    }
-
-    private Draft draft(KeyChange change) {
-        KeyAttributes given = plan.attributes().getOrDefault(change.key(), KeyAttributes.NONE);
-        return KeyMapper.draft(change, Map.of(change.key(), given.withRevert(false)), System.currentTimeMillis());
     }
 
     private RolloutReport preview(RolloutRequest request) {

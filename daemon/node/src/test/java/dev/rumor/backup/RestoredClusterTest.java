@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryQuery;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
@@ -41,7 +40,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -126,8 +124,9 @@ class RestoredClusterTest extends BackupNodes {
         old.delete("deleted").join();
         session(old, "admin")
                 .write(
-                        List.of(change("flagged", "x"), change("ttl", "y").ttl(Duration.ofHours(1))),
-                        Map.of("flagged", KeyAttributes.NONE.withFlags(42)),
+                        List.of(
+                                change("flagged", "x").flags(42),
+                                change("ttl", "y").ttl(Duration.ofHours(1))),
                         new WriteNote("ada", "why"),
                         Wait.local())
                 .join();

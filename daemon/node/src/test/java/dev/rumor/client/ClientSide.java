@@ -31,7 +31,6 @@ import dev.rumor.proto.client.v2.WatchReply;
 import dev.rumor.proto.client.v2.WriteRequest;
 import dev.rumor.wire.rollouts.RolloutCall;
 import java.util.List;
-import java.util.Map;
 
 /// The client's encoders and decoders, for tests in other packages. It uses the types of the node's side, so that a
 /// test can compare a value before and after its transfer.
@@ -69,8 +68,8 @@ public final class ClientSide {
         return RecordMessages.toProtobuf(wait);
     }
 
-    public static WriteRequest encode(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
-        return KeyMessages.toProtobuf(changes, attributes, wait);
+    public static WriteRequest encode(List<KeyChange> changes, Wait wait) {
+        return KeyMessages.toProtobuf(changes, wait);
     }
 
     public static ScopeReport encode(KeyScope scope) {

@@ -21,6 +21,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyWatch;
+import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutReport.Coverage;
 import dev.rumor.client.RolloutReport.State;
@@ -270,10 +271,18 @@ class DeployRequestsTest {
     }
 
     @Test
+    void aPlainRolloutRefusesFlags() {
+        RolloutPlan plan = RolloutPlan.of(List.of(set("flagged", "new").flags(7)));
+
+        assertThatThrownBy(() -> client.startRollout(plan)).hasMessageContaining("a rollout cannot set flags");
+        assertThatThrownBy(() -> node.startRollout(plan).join()).hasMessageContaining("a rollout cannot set flags");
+    }
+
+    @Test
     void otherFlagsAreAChange() {
         write(set("flagged", "same"));
         KeyAttributes flags = KeyAttributes.NONE.withFlags(7);
-        DeployPlan plan = quick(set("flagged", "same")).attributes(Map.of("flagged", flags));
+        DeployPlan plan = quick(set("flagged", "same").flags(flags.flags()));
 
         complete(plan);
 
@@ -368,7 +377,7 @@ class DeployRequestsTest {
         assertFails(ci.start(plan.rollout(), ""), ErrorCode.DENIED, "'set'");
         assertFails(session(node, "set *").rollouts().plan(plan, ""), ErrorCode.DENIED, "'get'");
         assertFails(
-                session(node, "deploy *").write(plan.changes(), Map.of(), WriteNote.NONE, Wait.local()),
+                session(node, "deploy *").write(plan.changes(), WriteNote.NONE, Wait.local()),
                 ErrorCode.DENIED,
                 "'set'");
         assertThat(ci.plan(plan, "").join().changes()).isEqualTo(plan.changes());

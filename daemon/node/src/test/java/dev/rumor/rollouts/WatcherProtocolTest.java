@@ -11,7 +11,6 @@ import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Health;
 import dev.rumor.client.HistoryQuery;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyUsage;
@@ -95,7 +94,7 @@ class WatcherProtocolTest {
                 .startsWith(true, false);
         try (KeyWatch watch = client.watch("", "")) {
             assertThat(marks(watch)).isEqualTo(Map.of("a", true));
-            client.write(List.of(set("a", "copy")), Map.of("a", KeyAttributes.NONE.withRevert(true)), Wait.local());
+            client.write(List.of(set("a", "copy")), Wait.local());
             assertThat(marks(watch)).isEqualTo(Map.of("a", false));
         }
     }
@@ -164,7 +163,7 @@ class WatcherProtocolTest {
         assertThat(client.schemas()).containsExactly(rule).isEqualTo(node.schemas());
         assertThatThrownBy(() -> client.write(invalid, Wait.local())).hasMessageContaining("number");
         assertThatThrownBy(() -> client.startRollout(RolloutPlan.of(invalid))).hasMessageContaining("number");
-        client.restore(invalid, Map.of(), "", Wait.local());
+        client.restore(invalid, "", Wait.local());
         assertThat(client.deleteSchema("n/", "", Wait.local())).isPresent();
         assertThat(client.deleteSchema("n/", "", Wait.local())).isEmpty();
     }

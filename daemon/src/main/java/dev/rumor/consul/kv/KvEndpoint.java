@@ -3,7 +3,6 @@ package dev.rumor.consul.kv;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.consul.index.Indexes;
@@ -17,7 +16,6 @@ import dev.rumor.http.Worker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -70,10 +68,10 @@ public final class KvEndpoint {
         if (request.has("acquire") || request.has("release")) {
             throw Unsupported.error(Unsupported.LOCKS);
         }
-        KeyAttributes attributes = KeyAttributes.NONE.withFlags(request.unsigned("flags"));
+        long flags = request.unsigned("flags");
         return request.has("cas")
                 ? compareAndSet(request, "cas")
-                : write(request, KeyChange.set(key, request.body()), attributes);
+                : write(request, KeyChange.set(key, request.body()).flags(flags));
     }
 
     private ApiResponse delete(ConsulRequest request) {
@@ -84,16 +82,14 @@ public final class KvEndpoint {
         }
         return request.has("cas")
                 ? compareAndSet(request, "delete-cas")
-                : write(request, KeyChange.delete(key(request)), KeyAttributes.NONE);
+                : write(request, KeyChange.delete(key(request)));
     }
 
-    private static ApiResponse write(ConsulRequest request, KeyChange change, KeyAttributes attributes) {
+    private static ApiResponse write(ConsulRequest request, KeyChange change) {
         Session session = request.session();
         return ApiResponse.after(
                 session.ready(),
-                ready -> ApiResponse.after(
-                        session.write(List.of(change), Map.of(change.key(), attributes), request.note(), Wait.local()),
-                        done -> TRUE));
+                ready -> ApiResponse.after(session.write(List.of(change), request.note(), Wait.local()), done -> TRUE));
     }
 
     /// The deletion is atomic if it fits into one record. It continues if the client disconnects.
@@ -106,7 +102,7 @@ public final class KvEndpoint {
         while (deleted < keys.size()) {
             List<String> batch = keys.subList(deleted, Math.min(keys.size(), deleted + size));
             try {
-                session.write(batch.stream().map(KeyChange::delete).toList(), Map.of(), request.note(), Wait.local())
+                session.write(batch.stream().map(KeyChange::delete).toList(), request.note(), Wait.local())
                         .join();
                 deleted += batch.size();
             } catch (CompletionException failure) {

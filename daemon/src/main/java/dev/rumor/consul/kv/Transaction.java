@@ -4,7 +4,6 @@ import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
@@ -212,15 +211,15 @@ final class Transaction {
             return;
         }
         List<KeyChange> changes = new ArrayList<>();
-        Map<String, KeyAttributes> attributes = new HashMap<>();
         writes.forEach((key, value) -> {
-            KeyChange change =
-                    value.map(pair -> KeyChange.set(key, pair.value())).orElse(KeyChange.delete(key));
+            KeyChange change = value.map(
+                            pair -> KeyChange.set(key, pair.value()).flags(pair.flags()))
+                    .orElse(KeyChange.delete(key));
             changes.add(checkedKeys.contains(key) ? ifUnchanged(change) : change);
-            value.ifPresent(pair -> attributes.put(key, KeyAttributes.NONE.withFlags(pair.flags())));
         });
-        session.write(changes, attributes, note, Wait.local()).join();
-        written.keySet().retainAll(attributes.keySet());
+        session.write(changes, note, Wait.local()).join();
+        written.keySet()
+                .removeIf(key -> writes.getOrDefault(key, Optional.empty()).isEmpty());
         written.forEach((key, version) -> {
             keys.numbering().stored(key, version);
             indexes.issued().add(KeyQuery.idOf(key), version);

@@ -121,9 +121,9 @@ final class KeyEndpoint {
                 request, KeyChange.set(key(request), request.body()).ttl(ttl).whileUp(whileUp));
     }
 
-    private static KeyAttributes parseFlags(String text) {
+    private static long parseFlags(String text) {
         try {
-            return KeyAttributes.NONE.withFlags(Long.parseUnsignedLong(text));
+            return Long.parseUnsignedLong(text);
         } catch (NumberFormatException invalid) {
             throw HttpError.invalid("the parameter 'flags' must be a number from 0 to " + Long.toUnsignedString(-1));
         }
@@ -148,10 +148,8 @@ final class KeyEndpoint {
     private ApiResponse write(ApiRequest request, KeyChange change) {
         checkWritable(readOnly);
         Wait wait = BroadcastEndpoint.parseWait(request);
-        Map<String, KeyAttributes> attributes = request.parameter("flags")
-                .map(flags -> Map.of(change.key(), parseFlags(flags)))
-                .orElse(Map.of());
-        return new KeyWrite(sessions.of(request), change, attributes, note(request), wait, Preconditions.of(request))
+        long flags = request.parameter("flags").map(KeyEndpoint::parseFlags).orElse(0L);
+        return new KeyWrite(sessions.of(request), change.flags(flags), note(request), wait, Preconditions.of(request))
                 .start();
     }
 }

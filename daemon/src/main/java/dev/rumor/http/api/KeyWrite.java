@@ -5,7 +5,6 @@ import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.client.json.JsonFormat;
@@ -22,13 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// conditions allow, the next attempt expects that id. So the check and the write are atomic, and the client needs
 /// no right to read the key.
 @NullMarked
-record KeyWrite(
-        Session session,
-        KeyChange change,
-        Map<String, KeyAttributes> attributes,
-        WriteNote note,
-        Wait quorum,
-        Preconditions conditions) {
+record KeyWrite(Session session, KeyChange change, WriteNote note, Wait quorum, Preconditions conditions) {
 
     private static final int MAX_ATTEMPTS = 250;
     private static final int PAUSE_MILLIS = 20;
@@ -45,8 +38,9 @@ record KeyWrite(
                     "other clients were writing the key during all " + MAX_ATTEMPTS
                             + " attempts to check the condition");
         }
-        KeyChange conditional = new KeyChange(change.key(), change.value(), change.ttl(), change.whileUp(), expected);
-        CompletableFuture<Session.Written> write = session.write(List.of(conditional), attributes, note, quorum);
+        KeyChange conditional =
+                new KeyChange(change.key(), change.value(), change.ttl(), change.whileUp(), expected, change.flags());
+        CompletableFuture<Session.Written> write = session.write(List.of(conditional), note, quorum);
         CompletableFuture<Boolean> conditionFailed = write.handle((written, failure) ->
                 failure != null && NodeException.of(failure).code() == ErrorCode.CONDITION_FAILED);
         // The server cancels only the future that it waits for.

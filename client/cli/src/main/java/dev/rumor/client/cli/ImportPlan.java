@@ -85,8 +85,9 @@ final class ImportPlan {
         } else if (isPermanent
                 && !isOutdated
                 && !staged.contains(current.key())
-                && wanted.attributes().flags() == current.attributes().flags()
-                && wanted.change().equals(KeyChange.set(current.key(), current.value()))) {
+                && wanted.change()
+                        .equals(KeyChange.set(current.key(), current.value())
+                                .flags(current.attributes().flags()))) {
             writes.remove(current.key());
             unchanged += isManifest ? 0 : 1;
             return;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
@@ -14,9 +13,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.text.Quantity;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,8 +23,7 @@ final class KeyBatches {
 
     /// A method of the client that writes one record.
     interface WriteMethod {
-        Acknowledgement write(
-                List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait);
+        Acknowledgement write(List<KeyChange> changes, String message, Wait wait);
     }
 
     private static final int MAX_BYTES = 1 << 20;
@@ -50,9 +46,7 @@ final class KeyBatches {
 
     /// Writes the keys in one record.
     static Acknowledgement writeRecord(WriteMethod method, List<InputKey> keys, String message, Wait wait) {
-        Map<String, KeyAttributes> attributes = new HashMap<>();
-        keys.forEach(each -> attributes.put(each.key(), each.attributes()));
-        return method.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, message, wait);
+        return method.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), message, wait);
     }
 
     /// After a failure, prints which changes are stored.

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.BackupSummary;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -84,9 +83,8 @@ final class PrefixRestore {
             skippedKeys.add(value.key());
             return;
         }
-        KeyChange change = KeyChange.set(value.key(), value.value());
-        KeyAttributes attributes = KeyAttributes.NONE.withFlags(value.flags());
-        input.add(new InputKey(ttl.map(change::ttl).orElse(change), attributes, 0, null, System.nanoTime()));
+        KeyChange change = KeyChange.set(value.key(), value.value()).flags(value.flags());
+        input.add(new InputKey(ttl.map(change::ttl).orElse(change), 0, null, System.nanoTime()));
     }
 
     private ExitCode restore(BackupSummary backup, RumorClient client) throws IOException {

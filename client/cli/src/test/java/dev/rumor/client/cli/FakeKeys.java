@@ -128,7 +128,12 @@ public final class FakeKeys {
             byte[] value = each.hasValue() ? each.getValue().toByteArray() : null;
             Optional<String> expected = each.hasExpected() ? Optional.of(each.getExpected()) : Optional.empty();
             written.add(new KeyChange(
-                    each.getKey(), value, Duration.ofMillis(each.getTtlMs()), each.getWhileUp(), expected));
+                    each.getKey(),
+                    value,
+                    Duration.ofMillis(each.getTtlMs()),
+                    each.getWhileUp(),
+                    expected,
+                    each.getFlags()));
         }
         connection.reply(
                 request,

@@ -6,7 +6,6 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
@@ -29,10 +28,8 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -61,7 +58,7 @@ public final class RevertPlanner {
     private static final String SKIP_ADVICE = "; --skip-unknown (HTTP: skip_unknown) reverts the other keys";
 
     /// The changes of one record.
-    public record Part(List<KeyChange> changes, Map<String, KeyAttributes> attributes) {
+    public record Part(List<KeyChange> changes) {
 
         public long valueBytes() {
             return changes.stream()
@@ -256,12 +253,12 @@ public final class RevertPlanner {
             return;
         }
         presence = isPresence ? target.map(HistoryPager::id) : presence;
-        KeyChange change = target.isPresent() ? change(key.key(), target.get()) : KeyChange.delete(key.key());
+        KeyChange change = target.isPresent()
+                ? change(key.key(), target.get()).flags(target.get().flags())
+                : KeyChange.delete(key.key());
         RevertPlan.Step step = KeyResults.step(key.key(), current.map(HistoryPager::id), target.map(HistoryPager::id));
         Part part = partFor(key, target.map(each -> each.value().length()).orElse(0));
         part.changes().add(step.current().map(change::ifMatch).orElseGet(change::ifAbsent));
-        target.filter(each -> each.flags() != 0)
-                .ifPresent(each -> part.attributes().put(key.key(), KeyAttributes.NONE.withFlags(each.flags())));
         digest.update((step + "\n").getBytes(UTF_8));
         deletions += target.isEmpty() ? 1 : 0;
         if (++changes <= RevertPlan.MAX_STEPS) {
@@ -315,7 +312,7 @@ public final class RevertPlanner {
         }
         recordBytes += bytes;
         if (parts.isEmpty() || recordBytes > maxRecordBytes) {
-            parts.add(new Part(new ArrayList<>(), new HashMap<>()));
+            parts.add(new Part(new ArrayList<>()));
             recordBytes = bytes;
         }
         return parts.getLast();

@@ -4,7 +4,6 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
@@ -402,12 +401,8 @@ public final class KeyValues implements KeyHealth {
     ///
     /// @return a task that stops waiting without calling the callback
     public Runnable write(
-            List<KeyChange> changes,
-            Map<String, KeyAttributes> attributes,
-            Authorship by,
-            Wait wait,
-            Callback<Acknowledgement> callback) {
-        return writer.write(changes, attributes, by, wait, callback);
+            List<KeyChange> changes, boolean isRevert, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        return writer.write(changes, isRevert, by, wait, callback);
     }
 
     /// Like a write, but removes the earlier values of the key from all members.

@@ -3,7 +3,6 @@ package dev.rumor.keys.replica;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.host.ApiMapper;
@@ -66,11 +65,7 @@ final class KeyWriter {
 
     /// See [KeyValues#write].
     Runnable write(
-            List<KeyChange> changes,
-            Map<String, KeyAttributes> attributes,
-            Authorship by,
-            Wait wait,
-            Callback<Acknowledgement> callback) {
+            List<KeyChange> changes, boolean isRevert, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
         if (replica.writeLimits().unfinishedValueMemory() > MAX_UNAPPLIED_MEMORY) {
             callback.failed(new NodeException(
                     ErrorCode.OVERLOADED,
@@ -87,7 +82,7 @@ final class KeyWriter {
             }
         }
         List<Draft> drafts = changes.stream()
-                .map(change -> KeyMapper.draft(change, attributes, now))
+                .map(change -> KeyMapper.draft(change, isRevert, now))
                 .toList();
         return write(drafts, by, wait, callback);
     }

@@ -351,7 +351,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         OrderedReply reply = enqueue(request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES);
         WriteNote note = new WriteNote(user, request.message(), request.isRestore());
         await(
-                session.write(request.changes(), request.attributes(), note, request.waitFor()),
+                session.write(request.changes(), note, request.waitFor()),
                 result -> reply.complete(new Reply.Written(id, result.acknowledgement(), request.waitFor())),
                 failure -> reply.complete(failed(id, failure)));
     }

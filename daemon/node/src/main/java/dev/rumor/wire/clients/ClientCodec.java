@@ -10,7 +10,6 @@ import dev.rumor.api.Consumers.OriginReport;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.TopicPatterns;
@@ -51,9 +50,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -180,16 +177,12 @@ public final class ClientCodec {
             return invalid(id, "a write must have 1 to " + MAX_RECORDS + " changes, not 0", 0);
         }
         List<KeyChange> changes = new ArrayList<>(count);
-        Map<String, KeyAttributes> attributes = new HashMap<>();
         try {
             for (dev.rumor.proto.client.v2.KeyChange change : request.getChangesList()) {
                 changes.add(ProtobufMapper.fromProtobuf(change));
-                if (change.getFlags() != 0) {
-                    attributes.put(change.getKey(), KeyAttributes.NONE.withFlags(change.getFlags()));
-                }
             }
             Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
-            return new Request.Write(id, changes, attributes, request.getMessage(), wait, request.getRestore());
+            return new Request.Write(id, changes, request.getMessage(), wait, request.getRestore());
         } catch (IllegalArgumentException invalid) {
             return invalid(id, invalid.getMessage(), changes.size());
         }

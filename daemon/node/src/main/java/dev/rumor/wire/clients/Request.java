@@ -7,7 +7,6 @@ import dev.rumor.api.ServiceChange;
 import dev.rumor.api.Session;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConsumerOptions;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.TopicPatterns;
@@ -19,7 +18,6 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.rollouts.RolloutCall;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -109,14 +107,7 @@ public sealed interface Request {
     record Handled(long id, String topic, byte[] payload, Duration within) implements Request {}
 
     /// Write keys.
-    record Write(
-            long id,
-            List<KeyChange> changes,
-            Map<String, KeyAttributes> attributes,
-            String message,
-            Wait waitFor,
-            boolean isRestore)
-            implements Request {
+    record Write(long id, List<KeyChange> changes, String message, Wait waitFor, boolean isRestore) implements Request {
 
         /// The size of all keys and values, and of the message.
         public long size() {

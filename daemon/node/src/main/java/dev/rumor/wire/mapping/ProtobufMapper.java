@@ -115,7 +115,8 @@ public final class ProtobufMapper {
                 change.hasValue() ? change.getValue().toByteArray() : null,
                 Duration.ofMillis(change.getTtlMs()),
                 change.getWhileUp(),
-                change.hasExpected() ? Optional.of(change.getExpected()) : Optional.empty());
+                change.hasExpected() ? Optional.of(change.getExpected()) : Optional.empty(),
+                change.getFlags());
     }
 
     public static dev.rumor.proto.client.v2.KeyValue toProtobuf(KeyValue value) {

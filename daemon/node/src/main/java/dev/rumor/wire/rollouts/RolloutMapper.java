@@ -2,7 +2,6 @@ package dev.rumor.wire.rollouts;
 
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployResult;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
@@ -17,9 +16,7 @@ import dev.rumor.proto.client.v2.RolloutRequest;
 import dev.rumor.proto.client.v2.RolloutSpec;
 import dev.rumor.wire.mapping.ProtobufMapper;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
@@ -38,24 +35,16 @@ public final class RolloutMapper {
             throw new IllegalArgumentException("the number of tolerated members must not be negative");
         }
         Optional<DeployPlan> plan = action.hasPlan() ? Optional.of(plan(request)) : Optional.empty();
-        if (action == RolloutVerb.START && !plan.orElseThrow().attributes().isEmpty()) {
-            throw new IllegalArgumentException("a rollout cannot set flags");
-        }
         OptionalInt tolerated = request.hasTolerated() ? OptionalInt.of(request.getTolerated()) : OptionalInt.empty();
         return new RolloutCall(action, request.getRollout(), plan, tolerated, request.getMessage());
     }
 
     private static DeployPlan plan(RolloutRequest request) {
-        Map<String, KeyAttributes> attributes = new HashMap<>();
-        request.getPlan().getChangesList().stream()
-                .filter(change -> change.getFlags() != 0)
-                .forEach(change -> attributes.put(change.getKey(), KeyAttributes.NONE.withFlags(change.getFlags())));
         DeploySpec spec = request.getDeployment();
         DeployPlan.Prune prune =
                 new DeployPlan.Prune(spec.getPrune(), spec.getForcePrune(), new TreeSet<>(spec.getKeptList()));
         return new DeployPlan(
                 plan(request.getPlan(), spec.getServicesList()),
-                attributes,
                 spec.hasPrune() ? Optional.of(prune) : Optional.empty(),
                 Duration.ofMillis(spec.getDeadlineMs()),
                 spec.getAllowUntested(),

@@ -107,8 +107,7 @@ class HistoryOfNodesTest {
         Rumor node = nodes.start("n1", Map.of("max-payload", "1KiB"));
         List<KeyChange> full = List.of(KeyChange.set("a", new byte[1_024]), KeyChange.set("b", new byte[980]));
         Session session = session(node, "admin");
-        session.write(full, Map.of(), new WriteNote("€".repeat(500), ""), Wait.local())
-                .join();
+        session.write(full, new WriteNote("€".repeat(500), ""), Wait.local()).join();
         assertThat(page(node, "a").entries().getFirst().author()).contains(new Author("€".repeat(64), false));
 
         node.write(full.subList(0, 1), "m".repeat(1_024), Wait.local()).join();

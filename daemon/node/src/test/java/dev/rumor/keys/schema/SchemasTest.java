@@ -124,8 +124,8 @@ class SchemasTest {
 
         List<KeyChange> saved = List.of(change("n/a", "saved"));
         WriteNote restore = new WriteNote("", "", true);
-        assertFails(ErrorCode.INVALID, "needs the right admin", writer.write(saved, Map.of(), restore, Wait.local()));
-        open(node, "admin").write(saved, Map.of(), restore, Wait.local()).join();
+        assertFails(ErrorCode.INVALID, "needs the right admin", writer.write(saved, restore, Wait.local()));
+        open(node, "admin").write(saved, restore, Wait.local()).join();
         assertThat(node.get("n/a").flatMap(KeyValue::text)).contains("saved");
     }
 

@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import dev.rumor.client.ClientSide;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.TopicPatterns;
@@ -36,7 +35,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -86,8 +84,8 @@ class ClientCodecTest {
 
     @Test
     void aDeploymentKeepsAllItsOptions() throws MalformedException {
-        DeployPlan plan = DeployPlan.of(List.of(KeyChange.set("p/a", new byte[1])))
-                .attributes(Map.of("p/a", KeyAttributes.NONE.withFlags(3)))
+        DeployPlan plan = DeployPlan.of(
+                        List.of(KeyChange.set("p/a", new byte[1]).flags(3)))
                 .prune(new DeployPlan.Prune("p/", true, Set.of("p/b")))
                 .services(List.of("web"))
                 .deadline(Duration.ofMinutes(7))

@@ -86,7 +86,7 @@ public final class RequestRoundTrip {
                         .setDryRun(revert.isDryRun()));
             case Request.Purge purge -> request.setPurge(purge(purge));
             case Request.Write write ->
-                request.setWrite(ClientSide.encode(write.changes(), write.attributes(), write.waitFor()).toBuilder()
+                request.setWrite(ClientSide.encode(write.changes(), write.waitFor()).toBuilder()
                         .setMessage(write.message())
                         .setRestore(write.isRestore()));
             case Request.Get get -> request.setGet(get(get));

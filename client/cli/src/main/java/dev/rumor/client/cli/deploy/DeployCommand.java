@@ -5,7 +5,6 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployResult;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -22,7 +21,6 @@ import dev.rumor.client.cli.signing.SignOption;
 import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -189,15 +187,13 @@ public final class DeployCommand extends RolloutCommand {
     /// As in an import, the last value of a repeated key counts.
     private static DeployPlan withKeys(DeployPlan plan, List<InputKey> input, Status.Limits limits) {
         Map<String, KeyChange> changes = new TreeMap<>();
-        Map<String, KeyAttributes> attributes = new HashMap<>();
         for (InputKey each : input) {
             each.check(limits.maxPayload());
             if (each.change().whileUp() || !each.change().ttl().isZero()) {
                 throw each.invalid("has a lifetime, which a deployment cannot set: remove it from the input");
             }
             changes.put(each.key(), each.change());
-            attributes.put(each.key(), each.attributes());
         }
-        return plan.changes(List.copyOf(changes.values())).attributes(attributes);
+        return plan.changes(List.copyOf(changes.values()));
     }
 }

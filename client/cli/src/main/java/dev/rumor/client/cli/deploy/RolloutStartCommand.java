@@ -97,7 +97,7 @@ final class RolloutStartCommand extends RolloutCommand {
     }
 
     private static KeyChange change(InputKey line) {
-        if (line.attributes().flags() != 0) {
+        if (line.change().flags() != 0) {
             throw line.invalid("has " + KeyLine.FLAGS + ", which a rollout cannot set");
         }
         return line.change();

@@ -2,7 +2,6 @@ package dev.rumor.client.cli.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
@@ -16,17 +15,12 @@ import org.jspecify.annotations.Nullable;
 /// @param writer the node that wrote the value, if the input names it
 /// @param readNanos the lifetime of the change counts from this [System#nanoTime]
 @NullMarked
-public record InputKey(
-        KeyChange change,
-        KeyAttributes attributes,
-        int line,
-        @Nullable String writer,
-        long readNanos) {
+public record InputKey(KeyChange change, int line, @Nullable String writer, long readNanos) {
 
     private static final int MAX_KEY_BYTES = 512;
 
     public static InputKey set(String key, byte[] value, int line) {
-        return new InputKey(KeyChange.set(key, value), KeyAttributes.NONE, line, null, 0);
+        return new InputKey(KeyChange.set(key, value), line, null, 0);
     }
 
     static InputKey set(String key, String text, int line) {
@@ -37,7 +31,7 @@ public record InputKey(
     }
 
     public static InputKey delete(String key) {
-        return new InputKey(KeyChange.delete(key), KeyAttributes.NONE, 0, null, 0);
+        return new InputKey(KeyChange.delete(key), 0, null, 0);
     }
 
     /// Most texts are, and this test is much faster than those that it saves.
@@ -77,13 +71,14 @@ public record InputKey(
     }
 
     InputKey withKey(String key) {
-        KeyChange renamed = new KeyChange(key, change.value(), change.ttl(), change.whileUp(), change.expected());
-        return new InputKey(renamed, attributes, line, writer, readNanos);
+        KeyChange renamed =
+                new KeyChange(key, change.value(), change.ttl(), change.whileUp(), change.expected(), change.flags());
+        return new InputKey(renamed, line, writer, readNanos);
     }
 
     InputKey withFlags(String number) {
         try {
-            return new InputKey(change, attributes.withFlags(Long.parseUnsignedLong(number)), line, writer, readNanos);
+            return new InputKey(change.flags(Long.parseUnsignedLong(number)), line, writer, readNanos);
         } catch (NumberFormatException malformed) {
             throw invalid("must have flags from 0 to " + Long.toUnsignedString(-1));
         }

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.formats;
 
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -73,7 +72,7 @@ public final class KeyLines {
         if (current.isEmpty()) {
             expired.add(parsed.key());
         }
-        return current.map(change -> new InputKey(change, KeyAttributes.NONE, line, writer, System.nanoTime()))
+        return current.map(change -> new InputKey(change, line, writer, System.nanoTime()))
                 .map(key -> key.withFlags(parsed.flags()));
     }
 }
