@@ -17,14 +17,14 @@ final class HistoryMessages {
 
     private HistoryMessages() {}
 
-    static HistoryRequest toProtobuf(HistoryQuery query, HistoryFilter filter) {
+    static HistoryRequest toProtobuf(HistoryQuery query) {
         return HistoryRequest.newBuilder()
                 .setKey(query.key())
                 .setPrefix(query.isPrefix())
                 .setLimit(query.limit())
                 .setPage(query.page())
-                .setSinceMs(filter.since().toEpochMilli())
-                .setAuthor(filter.author().orElse(""))
+                .setSinceMs(query.since().toEpochMilli())
+                .setAuthor(query.author().orElse(""))
                 .build();
     }
 
@@ -59,6 +59,7 @@ final class HistoryMessages {
                 .setPrefix(revert.isPrefix())
                 .setId(revert.id().map(RecordId::toString).orElse(""))
                 .setPlan(revert.plan())
+                .setSkipUnknown(revert.skipsUnknown())
                 .setMessage(message);
         revert.time().ifPresent(time -> request.setTimeMs(time.toEpochMilli()));
         return wait.isLocal()

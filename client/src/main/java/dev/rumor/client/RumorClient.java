@@ -768,27 +768,20 @@ public final class RumorClient implements AutoCloseable {
 
     /// Returns one page of the writes that the daemon has of a key or a prefix, the newest first.
     public HistoryPage readHistory(HistoryQuery query) {
-        return readHistory(query, HistoryFilter.NONE);
-    }
-
-    /// Like [#readHistory(HistoryQuery)], with only the writes that match. Use the same filter for all pages.
-    public HistoryPage readHistory(HistoryQuery query, HistoryFilter filter) {
         Arguments.required(query, "query");
-        Arguments.required(filter, "filter");
-        ClientRequest.Builder request =
-                ClientRequest.newBuilder().setHistory(HistoryMessages.toProtobuf(query, filter));
+        ClientRequest.Builder request = ClientRequest.newBuilder().setHistory(HistoryMessages.toProtobuf(query));
         return HistoryMessages.fromProtobuf(
                 request(request, Duration.ZERO, AnsweredCase.HISTORY).getHistory());
     }
 
     /// Returns the changes that [#revert(Revert)] would make, and writes nothing.
-    public RevertPlan planRevert(Revert revert) {
-        return planRevert(revert, false, step -> {}).plan();
+    public RevertReport planRevert(Revert revert) {
+        return planRevert(revert, step -> {});
     }
 
-    /// The dry run of [#revert(Revert, boolean, String, Wait, Consumer)].
-    public RevertReport planRevert(Revert revert, boolean skipUnknown, Consumer<RevertProgress> progress) {
-        return revert(revert, skipUnknown, "", Wait.local(), true, progress);
+    /// The dry run of [#revert(Revert, String, Wait, Consumer)].
+    public RevertReport planRevert(Revert revert, Consumer<RevertProgress> progress) {
+        return revert(revert, "", Wait.local(), true, progress);
     }
 
     /// Writes earlier values again.
@@ -801,33 +794,24 @@ public final class RumorClient implements AutoCloseable {
 
     /// Like [#revert(Revert)], with a message for the history, which may be empty.
     public RevertReport revert(Revert revert, String message, Wait wait) {
-        return revert(revert, false, message, wait, step -> {});
+        return revert(revert, message, wait, step -> {});
     }
 
     /// Like [#revert(Revert, String, Wait)], and reports the steps of a large prefix on the calling thread, except
     /// for the last one.
-    ///
-    /// @param skipUnknown whether the revert of a prefix leaves out the keys whose state at the time is unknown,
-    ///     instead of failing
-    public RevertReport revert(
-            Revert revert, boolean skipUnknown, String message, Wait wait, Consumer<RevertProgress> progress) {
+    public RevertReport revert(Revert revert, String message, Wait wait, Consumer<RevertProgress> progress) {
         Arguments.required(message, "message");
-        return revert(revert, skipUnknown, message, Arguments.required(wait, "wait"), false, progress);
+        return revert(revert, message, Arguments.required(wait, "wait"), false, progress);
     }
 
     private RevertReport revert(
-            Revert revert,
-            boolean skipUnknown,
-            String message,
-            Wait wait,
-            boolean isDryRun,
-            Consumer<RevertProgress> progress) {
+            Revert revert, String message, Wait wait, boolean isDryRun, Consumer<RevertProgress> progress) {
+
         Arguments.required(revert, "revert");
         Arguments.required(progress, "progress");
         ClientRequest.Builder request = ClientRequest.newBuilder()
-                .setRevert(HistoryMessages.toProtobuf(revert, message, wait)
-                        .setSkipUnknown(skipUnknown)
-                        .setDryRun(isDryRun));
+                .setRevert(HistoryMessages.toProtobuf(revert, message, wait).setDryRun(isDryRun));
+
         CompletableFuture<ClientReply> answer = requests()
                 .follow(request, wait.within(), step -> progress.accept(new RevertProgress(step.getRevertProgress())));
         ClientReply reply = Connection.checkReply(await(answer), AnsweredCase.REVERT);
@@ -836,15 +820,11 @@ public final class RumorClient implements AutoCloseable {
 
     /// Removes all values of a key except the current one from all members. Needs the right `admin`.
     public Acknowledgement purgeHistory(String key) {
-        return purgeHistory(key, Wait.local());
+        return purgeHistory(key, Wait.local(), false).acknowledgement();
     }
 
-    /// Like [#purgeHistory(String)], and waits until other members have stored the request.
-    public Acknowledgement purgeHistory(String key, Wait wait) {
-        return purgeHistory(key, wait, false).acknowledgement();
-    }
-
-    /// Like [#purgeHistory(String, Wait)], and returns where the values remain.
+    /// Like [#purgeHistory(String)], but waits until other members have stored the request, and returns where the
+    /// values remain.
     ///
     /// @param deleteBroadcasts whether the members may delete retained broadcasts that precede the values
     public Purged purgeHistory(String key, Wait wait, boolean deleteBroadcasts) {

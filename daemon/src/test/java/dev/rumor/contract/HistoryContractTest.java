@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.ReservedPorts;
@@ -192,9 +191,9 @@ class HistoryContractTest {
         set(history, prefix + "beat", "abcdefghij".split(""));
         Revert revert = Revert.ofPrefix("", time);
         assertFails(ErrorCode.NOT_KNOWN, () -> history.plan(revert));
-        String plan = history.plan(revert, true).get("plan").asString();
+        String plan = history.plan(revert.skipUnknown(true)).get("plan").asString();
         set(history, prefix + "beat", "last");
-        assertThat(history.revert(revert.plan(plan), true, "").get("skipped"))
+        assertThat(history.revert(revert.plan(plan).skipUnknown(true), "").get("skipped"))
                 .hasToString("{\"count\":1,\"keys\":[\"" + prefix + "beat\"],\"unnamed\":false}");
         assertThat(values(prefix)).containsExactly("last", "kept");
     }
@@ -227,7 +226,9 @@ class HistoryContractTest {
         assertFails(ErrorCode.DENIED, () -> app.plan(Revert.ofKey("hidden/a")));
         assertFails(ErrorCode.DENIED, () -> app.revert(Revert.ofKey("hidden/a"), ""));
         assertFails(ErrorCode.DENIED, () -> app.revert(Revert.ofKey("shown/a"), ""));
-        assertFails(ErrorCode.DENIED, () -> app.plan(Revert.ofPrefix("", Instant.EPOCH), true));
+        assertFails(
+                ErrorCode.DENIED,
+                () -> app.plan(Revert.ofPrefix("", Instant.EPOCH).skipUnknown(true)));
         assertFails(ErrorCode.DENIED, () -> app.purge("own/a"));
     }
 
@@ -241,15 +242,15 @@ class HistoryContractTest {
         Instant early = node.rumor().get(key).orElseThrow().time();
         await().until(() -> System.currentTimeMillis() > early.toEpochMilli());
         set(app, key, "1");
-        HistoryFilter filter = HistoryFilter.NONE
+        HistoryQuery query = HistoryQuery.ofPrefix("")
+                .limit(2)
                 .author("app")
                 .since(node.rumor().get(key).orElseThrow().time());
         set(app, key, "2", "3");
         set(history, key, "other");
-        HistoryQuery query = HistoryQuery.ofPrefix("").limit(2);
 
-        JsonNode first = history.read(query, filter);
-        JsonNode last = history.read(query.page(first.get("next").asString()), filter);
+        JsonNode first = history.read(query);
+        JsonNode last = history.read(query.page(first.get("next").asString()));
 
         assertThat(first.findValuesAsString("value")).containsExactly("3", "2");
         assertThat(last.findValuesAsString("value")).containsExactly("1");

@@ -3,7 +3,6 @@ package dev.rumor.contract;
 import static dev.rumor.contract.HttpFrontEnd.encode;
 import static dev.rumor.http.api.HttpTestClient.json;
 
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Revert;
@@ -13,6 +12,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.json.HistoryJson;
 import dev.rumor.node.Rumor;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Instant;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -21,23 +21,11 @@ interface HistoryFrontEnd {
 
     void write(KeyChange change, String message);
 
-    JsonNode read(HistoryQuery query, HistoryFilter filter);
+    JsonNode read(HistoryQuery query);
 
-    default JsonNode read(HistoryQuery query) {
-        return read(query, HistoryFilter.NONE);
-    }
+    JsonNode plan(Revert revert);
 
-    JsonNode plan(Revert revert, boolean skipUnknown);
-
-    JsonNode revert(Revert revert, boolean skipUnknown, String message);
-
-    default JsonNode plan(Revert revert) {
-        return plan(revert, false);
-    }
-
-    default JsonNode revert(Revert revert, String message) {
-        return revert(revert, false, message);
-    }
+    JsonNode revert(Revert revert, String message);
 
     void purge(String key);
 
@@ -48,21 +36,20 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode read(HistoryQuery query, HistoryFilter filter) {
-            return json(HistoryJson.page(client.readHistory(query, filter)).toString());
+        public JsonNode read(HistoryQuery query) {
+            return json(HistoryJson.page(client.readHistory(query)).toString());
         }
 
         @Override
-        public JsonNode plan(Revert revert, boolean skipUnknown) {
-            return json(HistoryJson.reverted(client.planRevert(revert, skipUnknown, step -> {}), false)
+        public JsonNode plan(Revert revert) {
+            return json(HistoryJson.reverted(client.planRevert(revert, step -> {}), false)
                     .toString());
         }
 
         @Override
-        public JsonNode revert(Revert revert, boolean skipUnknown, String message) {
-            return json(
-                    HistoryJson.reverted(client.revert(revert, skipUnknown, message, Wait.local(), step -> {}), false)
-                            .toString());
+        public JsonNode revert(Revert revert, String message) {
+            return json(HistoryJson.reverted(client.revert(revert, message, Wait.local(), step -> {}), false)
+                    .toString());
         }
 
         @Override
@@ -78,20 +65,20 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode read(HistoryQuery query, HistoryFilter filter) {
-            return json(HistoryJson.page(JavaFrontEnds.call(rumor.readHistory(query, filter)::join))
+        public JsonNode read(HistoryQuery query) {
+            return json(HistoryJson.page(JavaFrontEnds.call(rumor.readHistory(query)::join))
                     .toString());
         }
 
         @Override
-        public JsonNode plan(Revert revert, boolean skipUnknown) {
-            return json(HistoryJson.reverted(JavaFrontEnds.call(rumor.planRevert(revert, skipUnknown)::join), false)
+        public JsonNode plan(Revert revert) {
+            return json(HistoryJson.reverted(JavaFrontEnds.call(rumor.planRevert(revert)::join), false)
                     .toString());
         }
 
         @Override
-        public JsonNode revert(Revert revert, boolean skipUnknown, String message) {
-            RevertReport result = JavaFrontEnds.call(rumor.revert(revert, skipUnknown, message, Wait.local())::join);
+        public JsonNode revert(Revert revert, String message) {
+            RevertReport result = JavaFrontEnds.call(rumor.revert(revert, message, Wait.local())::join);
             return json(HistoryJson.reverted(result, false).toString());
         }
 
@@ -111,9 +98,9 @@ interface HistoryFrontEnd {
             return isPrefix ? "?prefix=" + encode(key) + "&" : "/" + encode(key) + "?";
         }
 
-        private static String path(Revert revert, boolean skipUnknown) {
+        private static String path(Revert revert) {
             return "revert" + select(revert.key(), revert.isPrefix()) + "plan=" + encode(revert.plan())
-                    + (revert.key().isEmpty() ? "&all" : "") + (skipUnknown ? "&skip_unknown" : "")
+                    + (revert.key().isEmpty() ? "&all" : "") + (revert.skipsUnknown() ? "&skip_unknown" : "")
                     + revert.id().map(id -> "&to=" + id).orElse("")
                     + revert.time().map(time -> "&to=" + time).orElse("");
         }
@@ -125,21 +112,21 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode read(HistoryQuery query, HistoryFilter filter) {
+        public JsonNode read(HistoryQuery query) {
             String page = "limit=" + query.limit() + "&page=" + encode(query.page())
-                    + (filter.equals(HistoryFilter.NONE) ? "" : "&since=" + filter.since())
-                    + filter.author().map(name -> "&author=" + encode(name)).orElse("");
+                    + (query.since().equals(Instant.EPOCH) ? "" : "&since=" + query.since())
+                    + query.author().map(name -> "&author=" + encode(name)).orElse("");
             return send("GET", "history" + select(query.key(), query.isPrefix()) + page, null);
         }
 
         @Override
-        public JsonNode plan(Revert revert, boolean skipUnknown) {
-            return send("POST", path(revert, skipUnknown) + "&dry_run", null);
+        public JsonNode plan(Revert revert) {
+            return send("POST", path(revert) + "&dry_run", null);
         }
 
         @Override
-        public JsonNode revert(Revert revert, boolean skipUnknown, String message) {
-            return send("POST", path(revert, skipUnknown) + "&message=" + encode(message), null);
+        public JsonNode revert(Revert revert, String message) {
+            return send("POST", path(revert) + "&message=" + encode(message), null);
         }
 
         @Override

@@ -1,6 +1,5 @@
 package dev.rumor.api;
 
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.Purged;
@@ -17,25 +16,23 @@ public interface History {
     /// Needs the rights of [Session#get] or [Session#list]. A page has one entry, or at most about 512 KiB.
     ///
     /// @param after see [Session#get]
-    CompletableFuture<HistoryPage> read(HistoryQuery query, HistoryFilter filter, String after);
+    CompletableFuture<HistoryPage> read(HistoryQuery query, String after);
 
     /// Changes nothing. Fails with `NOT_KNOWN` if the history does not reach back far enough.
     ///
-    /// @param skipUnknown whether the revert of a prefix leaves out such keys instead
     /// @param progress runs on threads of the node, and must not block
-    CompletableFuture<RevertReport> plan(Revert revert, boolean skipUnknown, Consumer<RevertProgress> progress);
+    CompletableFuture<RevertReport> plan(Revert revert, Consumer<RevertProgress> progress);
 
-    default CompletableFuture<RevertReport> plan(Revert revert, boolean skipUnknown) {
-        return plan(revert, skipUnknown, step -> {});
+    default CompletableFuture<RevertReport> plan(Revert revert) {
+        return plan(revert, step -> {});
     }
 
     /// Needs the rights to read and to write the keys. Fails like [#plan], and with `CONDITION_FAILED` if a key
     /// changes meanwhile. If only some records of the plan were written, the code is `OUTCOME_UNKNOWN`.
-    CompletableFuture<RevertReport> revert(
-            Revert revert, boolean skipUnknown, WriteNote note, Wait wait, Consumer<RevertProgress> progress);
+    CompletableFuture<RevertReport> revert(Revert revert, WriteNote note, Wait wait, Consumer<RevertProgress> progress);
 
-    default CompletableFuture<RevertReport> revert(Revert revert, boolean skipUnknown, WriteNote note, Wait wait) {
-        return revert(revert, skipUnknown, note, wait, step -> {});
+    default CompletableFuture<RevertReport> revert(Revert revert, WriteNote note, Wait wait) {
+        return revert(revert, note, wait, step -> {});
     }
 
     /// Removes all values of a key except the current one from all members. Needs the right `admin`. When the

@@ -19,7 +19,6 @@ import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
@@ -38,7 +37,6 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RecordView;
 import dev.rumor.client.Revert;
-import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
@@ -414,23 +412,12 @@ public final class Rumor implements AutoCloseable {
 
     /// Returns the writes of a key or a prefix, the newest first.
     public CompletableFuture<HistoryPage> readHistory(HistoryQuery query) {
-        return readHistory(query, HistoryFilter.NONE);
-    }
-
-    /// Like [#readHistory(HistoryQuery)], with only the writes that match. Use the same filter for all pages.
-    public CompletableFuture<HistoryPage> readHistory(HistoryQuery query, HistoryFilter filter) {
-        return forApplication(
-                session.history().read(requireNonNull(query, "query"), requireNonNull(filter, "filter"), ""));
+        return forApplication(session.history().read(requireNonNull(query, "query"), ""));
     }
 
     /// Returns the changes of a revert without making them.
-    public CompletableFuture<RevertPlan> planRevert(Revert revert) {
-        return planRevert(revert, false).thenApply(RevertReport::plan);
-    }
-
-    /// The dry run of [#revert(Revert, boolean, String, Wait)].
-    public CompletableFuture<RevertReport> planRevert(Revert revert, boolean skipUnknown) {
-        return forApplication(session.history().plan(requireNonNull(revert, "revert"), skipUnknown));
+    public CompletableFuture<RevertReport> planRevert(Revert revert) {
+        return forApplication(session.history().plan(requireNonNull(revert, "revert")));
     }
 
     /// Writes earlier values again. Fails if the history is too short, or if a key changes meanwhile.
@@ -440,16 +427,8 @@ public final class Rumor implements AutoCloseable {
 
     /// Like [#revert(Revert)], with a message for the history, and with members to wait for.
     public CompletableFuture<RevertReport> revert(Revert revert, String message, Wait wait) {
-        return revert(revert, false, message, wait);
-    }
-
-    /// Like [#revert(Revert, String, Wait)], and can leave out keys.
-    ///
-    /// @param skipUnknown whether the revert of a prefix leaves out the keys whose state at the time is unknown
-    public CompletableFuture<RevertReport> revert(Revert revert, boolean skipUnknown, String message, Wait wait) {
         requireNonNull(revert, "revert");
-        return forApplication(
-                session.history().revert(revert, skipUnknown, note(message), requireNonNull(wait, "wait")));
+        return forApplication(session.history().revert(revert, note(message), requireNonNull(wait, "wait")));
     }
 
     /// Removes the earlier values of a key from all members. They remain in a record log that has earlier broadcasts.

@@ -6,7 +6,6 @@ import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.Purged;
@@ -51,13 +50,13 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     }
 
     @Override
-    public CompletableFuture<HistoryPage> read(HistoryQuery query, HistoryFilter filter, String after) {
+    public CompletableFuture<HistoryPage> read(HistoryQuery query, String after) {
         String key = query.key();
         Runnable check = () ->
                 Checks.allow(query.isPrefix() ? rights().watchDenial(key) : rights().denial(Rights.Action.GET, key));
         return query(key, query.isPrefix(), after, check, view -> {
             Rights rights = rights();
-            return new HistoryPager(query, filter).read(view, each -> rights.allows(Rights.Action.GET, each));
+            return new HistoryPager(query).read(view, each -> rights.allows(Rights.Action.GET, each));
         });
     }
 
@@ -79,27 +78,24 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     }
 
     @Override
-    public CompletableFuture<RevertReport> plan(Revert revert, boolean skipUnknown, Consumer<RevertProgress> steps) {
-        return session.query(answer -> prepare(
-                revert, skipUnknown, steps, answer, planned -> answer.succeeded(planned.report(Optional.empty()))));
+    public CompletableFuture<RevertReport> plan(Revert revert, Consumer<RevertProgress> steps) {
+        return session.query(answer ->
+                prepare(revert, steps, answer, planned -> answer.succeeded(planned.report(Optional.empty()))));
     }
 
     /// Needs the right for the whole prefix, because a revert of the readable part would look complete.
     ///
     /// @param next runs on the event loop
     private void prepare(
-            Revert revert,
-            boolean skipUnknown,
-            Consumer<RevertProgress> steps,
-            Answer<?> answer,
-            Consumer<RevertPlanner.Planned> next) {
+            Revert revert, Consumer<RevertProgress> steps, Answer<?> answer, Consumer<RevertPlanner.Planned> next) {
+
         int maxPayload = keys.parts().maxPayload();
         CompletableFuture<RevertPlanner.Planned> query = query(
                 revert.key(),
                 revert.isPrefix(),
                 "",
                 () -> Checks.allow(rights().denial(Rights.Action.GET, revert.key())),
-                view -> new RevertPlanner(revert, skipUnknown, maxPayload).plan(view, steps));
+                view -> new RevertPlanner(revert, maxPayload).plan(view, steps));
         answer.whenComplete((result, failure) -> query.cancel(false));
         query.whenComplete((planned, failure) -> {
             if (failure != null) {
@@ -126,12 +122,11 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
 
     @Override
     public CompletableFuture<RevertReport> revert(
-            Revert revert, boolean skipUnknown, WriteNote note, Wait wait, Consumer<RevertProgress> steps) {
+            Revert revert, WriteNote note, Wait wait, Consumer<RevertProgress> steps) {
         return session.start(answer -> {
             Checks.allow(rights().denial(Rights.Action.SET, revert.key()));
             prepare(
                     revert,
-                    skipUnknown,
                     steps,
                     answer,
                     planned -> begin(revert, new Progress(planned, true, note, wait, steps, answer)));

@@ -76,8 +76,8 @@ public final class ClientSide {
         return KeyMessages.toProtobuf(scope);
     }
 
-    public static HistoryRequest encode(HistoryQuery query, HistoryFilter filter) {
-        return HistoryMessages.toProtobuf(query, filter);
+    public static HistoryRequest encode(HistoryQuery query) {
+        return HistoryMessages.toProtobuf(query);
     }
 
     public static RevertRequest.Builder encode(Revert revert, String message, Wait wait) {

@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,7 +81,7 @@ class WatcherProtocolTest {
             assertThat(marks(watch)).isEqualTo(Map.of("a", false, "b", false));
             client.revert(Revert.ofKey("a"));
             assertThat(marks(watch)).isEqualTo(Map.of("a", true));
-            client.revert(new Revert("b", false, Optional.of(deletion), Optional.empty(), ""));
+            client.revert(Revert.ofKey("b", deletion));
             assertThat(marks(watch)).isEqualTo(Map.of("b", true));
         }
         client.close();

@@ -2,7 +2,6 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.History;
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.Revert;
@@ -77,18 +76,18 @@ final class HistoryEndpoint {
 
     private ApiResponse read(ApiRequest request, HistoryQuery keys) {
         int limit = request.parameter("limit").map(HistoryEndpoint::parseLimit).orElse(keys.limit());
-        HistoryQuery query = keys.limit(limit).page(request.parameter("page").orElse(""));
-        HistoryFilter filter = HttpError.parse(HistoryEndpoint::parseFilter, request);
+        HistoryQuery page = keys.limit(limit).page(request.parameter("page").orElse(""));
+        HistoryQuery query = HttpError.parse(() -> filtered(page, request));
         return reads.run(
                 request,
-                () -> ApiResponse.after(sessions.of(request).history().read(query, filter, ""), HistoryEndpoint::page));
+                () -> ApiResponse.after(sessions.of(request).history().read(query, ""), HistoryEndpoint::page));
     }
 
-    private static HistoryFilter parseFilter(ApiRequest request) {
+    private static HistoryQuery filtered(HistoryQuery query, ApiRequest request) {
         Instant since = request.parameter("since")
                 .map(text -> PastTime.parse(text, ZonedDateTime.now(ZoneOffset.UTC)))
                 .orElse(Instant.EPOCH);
-        return new HistoryFilter(since, request.parameter("author"));
+        return request.parameter("author").map(query::author).orElse(query).since(since);
     }
 
     /// The node checks the range.
@@ -111,16 +110,16 @@ final class HistoryEndpoint {
 
     private ApiResponse revert(ApiRequest request) {
         Revert revert = HttpError.parse(HistoryEndpoint::parseRevert, request)
-                .plan(request.parameter("plan").orElse(""));
+                .plan(request.parameter("plan").orElse(""))
+                .skipUnknown(KeyEndpoint.flag(request, "skip_unknown"));
         Wait wait = BroadcastEndpoint.parseWait(request);
         History history = sessions.of(request).history();
-        boolean skipUnknown = KeyEndpoint.flag(request, "skip_unknown");
         if (KeyEndpoint.flag(request, "dry_run")) {
-            return ApiResponse.after(history.plan(revert, skipUnknown), result -> reverted(result, wait));
+            return ApiResponse.after(history.plan(revert), result -> reverted(result, wait));
         }
         KeyEndpoint.checkWritable(isReadOnly);
         return ApiResponse.after(
-                history.revert(revert, skipUnknown, KeyEndpoint.note(request), wait), result -> reverted(result, wait));
+                history.revert(revert, KeyEndpoint.note(request), wait), result -> reverted(result, wait));
     }
 
     private static Revert parseRevert(ApiRequest request) {

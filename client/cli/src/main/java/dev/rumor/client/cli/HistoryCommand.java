@@ -5,7 +5,6 @@ import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.HistoryEntry;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
@@ -33,7 +32,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -144,9 +142,8 @@ final class HistoryCommand extends ClientCommand {
     }
 
     private int print(RumorClient client, HistoryQuery query) {
-        HistoryFilter filter =
-                new HistoryFilter(Objects.requireNonNullElse(since, Instant.EPOCH), Optional.ofNullable(author));
-        HistoryReader entries = new HistoryReader(client, query, filter);
+        HistoryQuery recent = since == null ? query : query.since(since);
+        HistoryReader entries = new HistoryReader(client, author == null ? recent : recent.author(author));
         if (!query.isPrefix()) {
             client.get(query.key(), "", Duration.ZERO)
                     .map(KeyValue::attributes)

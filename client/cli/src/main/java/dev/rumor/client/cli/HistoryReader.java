@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.HistoryEntry;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyValue;
@@ -19,19 +18,13 @@ final class HistoryReader implements Iterator<HistoryEntry> {
 
     private final RumorClient client;
     private final HistoryQuery query;
-    private final HistoryFilter filter;
     private HistoryPage page;
     private int position;
 
     HistoryReader(RumorClient client, HistoryQuery query) {
-        this(client, query, HistoryFilter.NONE);
-    }
-
-    HistoryReader(RumorClient client, HistoryQuery query, HistoryFilter filter) {
-        this.filter = filter;
         this.client = client;
         this.query = query.limit(HistoryQuery.MAX_LIMIT);
-        this.page = client.readHistory(this.query, filter);
+        this.page = client.readHistory(this.query);
     }
 
     /// See [HistoryPage#begins].
@@ -42,7 +35,7 @@ final class HistoryReader implements Iterator<HistoryEntry> {
     @Override
     public boolean hasNext() {
         while (position == page.entries().size() && !page.next().isEmpty()) {
-            page = client.readHistory(query.page(page.next()), filter);
+            page = client.readHistory(query.page(page.next()));
             position = 0;
         }
         return position < page.entries().size();

@@ -34,6 +34,7 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.ShortList;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -170,10 +171,9 @@ final class RevertCommand extends ClientCommand {
 
     /// Returns null if the node knows that no such key was ever written.
     private @Nullable RevertReport plan(RumorClient client, Revert revert) {
-        HistoryQuery newest = new HistoryQuery(revert.key(), revert.isPrefix(), 1, "");
+        HistoryQuery newest = new HistoryQuery(revert.key(), revert.isPrefix(), 1, "", Instant.EPOCH, Optional.empty());
         try (Progress progress = new Progress(stdio, "keys", "compared", false)) {
-            RevertReport planned =
-                    client.planRevert(revert, skipUnknown, step -> progress.advance(step.keys(), step.bytes()));
+            RevertReport planned = client.planRevert(revert, step -> progress.advance(step.keys(), step.bytes()));
             return planned.plan().changes() == 0 && hasNoWrites(client.readHistory(newest)) ? null : planned;
         } catch (RumorException e) {
             if (e.code() == ErrorCode.NOT_KNOWN && !revert.isPrefix() && hasNoWrites(client.readHistory(newest))) {
@@ -200,7 +200,7 @@ final class RevertCommand extends ClientCommand {
             stdio.printError("if it is interrupted, repeat it with --to " + time);
         }
         try (Progress progress = new Progress(stdio, "of " + KeyWording.count(plan.changes()), "reverted", false)) {
-            return client.revert(revert.plan(plan.id()), skipUnknown, message.text(), wait, step -> {
+            return client.revert(revert.plan(plan.id()), message.text(), wait, step -> {
                 if (step.isWritten()) {
                     progress.advance(step.keys(), step.bytes());
                 } else {
@@ -216,7 +216,8 @@ final class RevertCommand extends ClientCommand {
             if (key != null && prefix == null && !all && !skipUnknown) {
                 return RevertTarget.ofKey(key, target, now);
             } else if (key == null && (prefix != null || all) && target != null) {
-                return RevertTarget.ofPrefix(prefix == null ? "" : prefix, all, target, now);
+                return RevertTarget.ofPrefix(prefix == null ? "" : prefix, all, target, now)
+                        .skipUnknown(skipUnknown);
             }
         } catch (IllegalArgumentException invalid) {
             throw usageError(invalid.getMessage());

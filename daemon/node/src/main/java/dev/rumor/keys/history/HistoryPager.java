@@ -6,7 +6,6 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.Author;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryEntry;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
@@ -58,17 +57,15 @@ public final class HistoryPager {
             Revision revision, boolean followsGap, @Nullable Revision next, boolean isRevert) {}
 
     private final HistoryQuery query;
-    private final HistoryFilter filter;
     private final Place after;
 
     /// @throws NodeException if the query is invalid
-    public HistoryPager(HistoryQuery query, HistoryFilter filter) {
+    public HistoryPager(HistoryQuery query) {
         if (query.limit() < 1 || query.limit() > HistoryQuery.MAX_LIMIT) {
             throw new NodeException(
                     ErrorCode.INVALID, "the limit must be 1 to " + HistoryQuery.MAX_LIMIT + ", not " + query.limit());
         }
         this.query = query;
-        this.filter = filter;
         this.after = query.page().isEmpty() ? new Place(Long.MAX_VALUE, "") : Place.parse(query.page());
     }
 
@@ -96,7 +93,7 @@ public final class HistoryPager {
         return new Contents.OfHistoryPage(
                         entries,
                         entries.size() < newest.size() ? last.encode() : "",
-                        begins == 0 || Instant.ofEpochMilli(begins).isBefore(filter.since())
+                        begins == 0 || Instant.ofEpochMilli(begins).isBefore(query.since())
                                 ? Optional.empty()
                                 : Optional.of(Instant.ofEpochMilli(begins)))
                 .result();
@@ -113,8 +110,7 @@ public final class HistoryPager {
                 continue;
             }
             Place place = new Place(order, key.key());
-            if (Place.ORDER.compare(place, after) > 0
-                    && filter.matches(Instant.ofEpochMilli(each.millis()), author(each))) {
+            if (Place.ORDER.compare(place, after) > 0 && matches(each)) {
                 Revision next = k + 1 < key.all().size() ? key.all().get(k + 1) : null;
                 newest.put(place, new Found(each, key.unknownBefore(k) > 0, next, isCurrentRevert(key.entry(), each)));
                 if (isFull) {
@@ -163,5 +159,12 @@ public final class HistoryPager {
                         found.followsGap(),
                         found.next() != null && write.isLostTo(found.next()))
                 .result();
+    }
+
+    private boolean matches(Revision write) {
+        return (query.since().equals(Instant.EPOCH)
+                        || !Instant.ofEpochMilli(write.millis()).isBefore(query.since()))
+                && (query.author().isEmpty()
+                        || query.author().equals(author(write).map(Author::name)));
     }
 }

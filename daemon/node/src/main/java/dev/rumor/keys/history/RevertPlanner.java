@@ -77,7 +77,6 @@ public final class RevertPlanner {
     }
 
     private final Revert revert;
-    private final boolean skipsUnknown;
     private final int maxPayload;
     private final long latestMillis = System.currentTimeMillis() + MAX_SKEW_MILLIS;
     private final long maxRecordBytes;
@@ -94,18 +93,17 @@ public final class RevertPlanner {
     private Optional<RecordId> presence = Optional.empty();
 
     /// @throws NodeException if the request is invalid
-    public RevertPlanner(Revert revert, boolean skipsUnknown, int maxPayload) {
+    public RevertPlanner(Revert revert, int maxPayload) {
         if (revert.id().isPresent() && revert.time().isPresent()) {
             throw new NodeException(ErrorCode.INVALID, "a revert has an id or a time, not both");
         }
         if (revert.isPrefix() && revert.time().isEmpty()) {
             throw new NodeException(ErrorCode.INVALID, "the revert of a prefix needs a time");
         }
-        if (skipsUnknown && !revert.isPrefix()) {
+        if (revert.skipsUnknown() && !revert.isPrefix()) {
             throw new NodeException(ErrorCode.INVALID, "only the revert of a prefix can skip keys");
         }
         this.revert = revert;
-        this.skipsUnknown = skipsUnknown;
         this.maxPayload = maxPayload;
         this.maxRecordBytes =
                 Math.min(maxPayload + SPARE_BYTES, Settings.MAX_PAYLOAD - 2 * WriteNote.MAX_MESSAGE_BYTES);
@@ -134,7 +132,7 @@ public final class RevertPlanner {
             }
         }
         boolean lacksNames = revert.isPrefix() && view.horizon() > Math.max(0, millis);
-        if (lacksNames && !skipsUnknown) {
+        if (lacksNames && !revert.skipsUnknown()) {
             throw unknown(
                     tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon()) + SKIP_ADVICE);
         }
@@ -150,7 +148,7 @@ public final class RevertPlanner {
 
     /// The id of the plan depends only on the name of a skipped key, so further writes of a busy key do not change it.
     private void skipOrRefuse(KeyTimeline key, String problem) {
-        if (!skipsUnknown) {
+        if (!revert.skipsUnknown()) {
             throw unknown(problem + (revert.isPrefix() ? SKIP_ADVICE : idAdvice(key)));
         }
         digest.update(("skipped " + key.key() + "\n").getBytes(UTF_8));

@@ -365,16 +365,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         if (request.isDryRun()) {
             answerLarge(
                     id,
-                    withProgress(id, steps -> session.history().plan(request.revert(), request.skipsUnknown(), steps)),
+                    withProgress(id, steps -> session.history().plan(request.revert(), steps)),
                     result -> new Reply.Reverted(id, result, wait));
             return;
         }
         OrderedReply reply = enqueue(bytes + REVERT_OVERHEAD_BYTES);
         WriteNote note = note(request.message());
         await(
-                withProgress(
-                        id,
-                        steps -> session.history().revert(request.revert(), request.skipsUnknown(), note, wait, steps)),
+                withProgress(id, steps -> session.history().revert(request.revert(), note, wait, steps)),
                 result -> reply.complete(new Reply.Reverted(id, result, wait)),
                 failure -> reply.complete(failed(id, failure)));
     }

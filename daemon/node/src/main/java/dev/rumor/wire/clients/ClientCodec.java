@@ -226,12 +226,7 @@ public final class ClientCodec {
     private static Request revert(long id, RevertRequest request) {
         Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
         return new Request.Revert(
-                id,
-                HistoryMapper.fromProtobuf(request),
-                request.getSkipUnknown(),
-                request.getDryRun(),
-                request.getMessage(),
-                wait);
+                id, HistoryMapper.fromProtobuf(request), request.getDryRun(), request.getMessage(), wait);
     }
 
     private static Request purge(long id, PurgeRequest request) {

@@ -1,7 +1,6 @@
 package dev.rumor.wire.clients;
 
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyUsage;
@@ -31,17 +30,14 @@ final class KeyOperations {
     /// @param subject the new rule, or the pattern of the rule to delete
     record SchemaChange<T>(T subject, String message, Wait waitFor) {}
 
-    record HistoryRead(HistoryQuery query, HistoryFilter filter) {}
-
-    static final ClientOperation<HistoryRead, HistoryPage> HISTORY = new ClientOperation<>(
+    static final ClientOperation<HistoryQuery, HistoryPage> HISTORY = new ClientOperation<>(
             "history",
             "history_page",
             Size.LARGE,
             Effect.READ,
             ClientRequest::hasHistory,
-            request -> new HistoryRead(
-                    HistoryMapper.fromProtobuf(request.getHistory()), HistoryMapper.filter(request.getHistory())),
-            (caller, read) -> caller.session().history().read(read.query(), read.filter(), ""),
+            request -> HistoryMapper.fromProtobuf(request.getHistory()),
+            (caller, query) -> caller.session().history().read(query, ""),
             (reply, _, page) -> reply.setHistory(HistoryMapper.toProtobuf(page)));
 
     static final ClientOperation<UsageRequest, KeyUsage> USAGE = new ClientOperation<>(

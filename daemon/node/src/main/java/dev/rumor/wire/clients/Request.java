@@ -159,13 +159,7 @@ public sealed interface Request {
             implements Request {}
 
     /// Write earlier values again.
-    record Revert(
-            long id,
-            dev.rumor.client.Revert revert,
-            boolean skipsUnknown,
-            boolean isDryRun,
-            String message,
-            Wait waitFor)
+    record Revert(long id, dev.rumor.client.Revert revert, boolean isDryRun, String message, Wait waitFor)
             implements Request {}
 
     /// Remove the earlier values of a key on all members.

@@ -1,7 +1,6 @@
 package dev.rumor.wire.mapping;
 
 import dev.rumor.client.HistoryEntry;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.RecordId;
@@ -25,11 +24,11 @@ public final class HistoryMapper {
     private HistoryMapper() {}
 
     public static HistoryQuery fromProtobuf(HistoryRequest request) {
-        return new HistoryQuery(request.getKey(), request.getPrefix(), request.getLimit(), request.getPage());
-    }
-
-    public static HistoryFilter filter(HistoryRequest request) {
-        return new HistoryFilter(
+        return new HistoryQuery(
+                request.getKey(),
+                request.getPrefix(),
+                request.getLimit(),
+                request.getPage(),
                 Instant.ofEpochMilli(request.getSinceMs()),
                 Optional.of(request.getAuthor()).filter(name -> !name.isEmpty()));
     }
@@ -55,7 +54,13 @@ public final class HistoryMapper {
     public static Revert fromProtobuf(RevertRequest request) {
         Optional<Instant> time =
                 request.hasTimeMs() ? Optional.of(Instant.ofEpochMilli(request.getTimeMs())) : Optional.empty();
-        return new Revert(request.getKey(), request.getPrefix(), id(request.getId()), time, request.getPlan());
+        return new Revert(
+                request.getKey(),
+                request.getPrefix(),
+                id(request.getId()),
+                time,
+                request.getPlan(),
+                request.getSkipUnknown());
     }
 
     public static RevertReply toProtobuf(RevertReport result, Wait wait) {

@@ -89,7 +89,7 @@ class HistoryAfterCopyTest {
         for (String key : List.of("changed", "deleted", "created", "temporary")) {
             for (Revert revert : List.of(Revert.ofKey(key), Revert.ofKey(key, inGap), Revert.ofPrefix(key, inGap))) {
                 assertThatThrownBy(member.revert(revert)::join).hasMessageContaining(key + "' does not reach back");
-                assertThat(writer.planRevert(revert).join().changes()).isOne();
+                assertThat(writer.planRevert(revert).join().plan().changes()).isOne();
             }
         }
     }

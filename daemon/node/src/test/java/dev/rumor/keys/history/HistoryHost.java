@@ -2,7 +2,6 @@ package dev.rumor.keys.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
@@ -247,18 +246,13 @@ public final class HistoryHost implements AutoCloseable {
     }
 
     public HistoryPage page(String key) {
-        return query(
-                key,
-                false,
-                view -> new HistoryPager(HistoryQuery.ofKey(key), HistoryFilter.NONE).read(view, any -> true));
+        return query(key, false, view -> new HistoryPager(HistoryQuery.ofKey(key)).read(view, any -> true));
     }
 
     /// The values that the keys of the revert would have afterwards.
     public Map<String, String> after(Revert revert) {
-        var planned = query(
-                revert.key(),
-                revert.isPrefix(),
-                view -> new RevertPlanner(revert, false, 1_000).plan(view, step -> {}));
+        var planned =
+                query(revert.key(), revert.isPrefix(), view -> new RevertPlanner(revert, 1_000).plan(view, step -> {}));
         Map<String, String> values = new TreeMap<>();
         map.stream(revert.key()).forEach(each -> values.put(each.key(), new String(each.value(), UTF_8)));
         for (RevertPlanner.Part part : planned.parts()) {

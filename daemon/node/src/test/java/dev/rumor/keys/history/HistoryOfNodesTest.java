@@ -10,7 +10,6 @@ import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Author;
-import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
@@ -158,10 +157,10 @@ class HistoryOfNodesTest {
 
         Revert revert = Revert.ofPrefix("q/", time);
         assertFails(node.revert(revert), "not atomic");
-        String outdated = node.planRevert(revert).join().id();
+        String outdated = node.planRevert(revert).join().plan().id();
         set(node, "q/2", "concurrent");
         assertFails(node.revert(revert.plan(outdated)), "nothing was reverted");
-        node.revert(revert.plan(node.planRevert(revert).join().id())).join();
+        node.revert(revert.plan(node.planRevert(revert).join().plan().id())).join();
         assertThat(large).allMatch(key -> get(node, key).length() == 1_000);
     }
 
@@ -175,16 +174,16 @@ class HistoryOfNodesTest {
         List<String> seen = new ArrayList<>();
         HistoryQuery query = HistoryQuery.ofPrefix("").limit(1);
         do {
-            HistoryPage page = history.read(query, HistoryFilter.NONE, "").join();
+            HistoryPage page = history.read(query, "").join();
             page.entries().forEach(each -> seen.add(each.value().text().orElseThrow()));
             query = query.page(page.next());
         } while (!query.page().isEmpty());
 
         assertThat(seen).containsExactly("3", "2", "1");
-        assertFails(history.read(query.page("x"), HistoryFilter.NONE, ""), "invalid page");
-        assertFails(history.read(HistoryQuery.ofKey("secret"), HistoryFilter.NONE, ""), "'get'");
-        assertFails(history.plan(Revert.ofPrefix("", Instant.MAX), false), "'get'");
-        assertFails(history.revert(Revert.ofKey("open/a b"), false, WriteNote.NONE, Wait.local()), "'set'");
+        assertFails(history.read(query.page("x"), ""), "invalid page");
+        assertFails(history.read(HistoryQuery.ofKey("secret"), ""), "'get'");
+        assertFails(history.plan(Revert.ofPrefix("", Instant.MAX)), "'get'");
+        assertFails(history.revert(Revert.ofKey("open/a b"), WriteNote.NONE, Wait.local()), "'set'");
         assertFails(history.purge("open/c", false, WriteNote.NONE, Wait.local()), "'admin'");
     }
 

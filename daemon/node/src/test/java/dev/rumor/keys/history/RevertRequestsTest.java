@@ -47,10 +47,10 @@ class RevertRequestsTest {
         }
         try (RumorClient client = RumorClient.connect(node.address(), TestTimeout.LIMIT)) {
             Revert revert = Revert.ofPrefix("k", Instant.EPOCH);
-            RevertPlan plan = client.planRevert(revert, false, steps::add).plan();
+            RevertPlan plan = client.planRevert(revert, steps::add).plan();
             assertThat(steps).containsExactly(KeyResults.progress(false, 5_000, 0));
 
-            client.revert(revert.plan(plan.id()), false, "", Wait.local(), step -> {
+            client.revert(revert.plan(plan.id()), "", Wait.local(), step -> {
                 assertThat(Thread.currentThread()).isSameAs(caller);
                 steps.add(step);
             });

@@ -75,7 +75,7 @@ class StoredHistoryTest {
         return host.query(
                 revert.key(),
                 revert.isPrefix(),
-                view -> new RevertPlanner(revert, skipUnknown, 1 << 20).plan(view, step -> {}));
+                view -> new RevertPlanner(revert.skipUnknown(skipUnknown), 1 << 20).plan(view, step -> {}));
     }
 
     private List<KeyChange> changes(Revert revert) {

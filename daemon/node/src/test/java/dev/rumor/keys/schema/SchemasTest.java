@@ -118,7 +118,7 @@ class SchemasTest {
         Session writer = open(node, "get n/ set n/");
         writer.write(List.of(KeyChange.delete("n/a")), Wait.local()).join();
         writer.history()
-                .revert(Revert.ofKey("n/a"), false, WriteNote.NONE, Wait.local())
+                .revert(Revert.ofKey("n/a"), WriteNote.NONE, Wait.local())
                 .join();
         assertThat(node.get("n/a").flatMap(KeyValue::text)).contains("old");
 

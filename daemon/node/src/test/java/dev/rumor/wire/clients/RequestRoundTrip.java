@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.ClientSide;
+import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
@@ -82,7 +83,6 @@ public final class RequestRoundTrip {
             case Request.Backup backup -> request.getBackupBuilder();
             case Request.Revert revert ->
                 request.setRevert(ClientSide.encode(revert.revert(), revert.message(), revert.waitFor())
-                        .setSkipUnknown(revert.skipsUnknown())
                         .setDryRun(revert.isDryRun()));
             case Request.Purge purge -> request.setPurge(purge(purge));
             case Request.Write write ->
@@ -128,7 +128,7 @@ public final class RequestRoundTrip {
                         .addAllStatements(submission.statements().stream()
                                 .map(AccessStatement::encoded)
                                 .toList());
-            case KeyOperations.HistoryRead read -> request.setHistory(ClientSide.encode(read.query(), read.filter()));
+            case HistoryQuery query -> request.setHistory(ClientSide.encode(query));
             case KeyOperations.SchemaChange<?>(SchemaRule rule, String message, Wait wait) ->
                 request.setSchema(ClientSide.schemaRequest(message, wait).setSet(ClientSide.encode(rule)));
             case KeyOperations.SchemaChange<?>(String pattern, String message, Wait wait) ->
