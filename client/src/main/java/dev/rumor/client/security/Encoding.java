@@ -1,8 +1,8 @@
 package dev.rumor.client.security;
 
+import dev.rumor.client.wire.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -25,18 +25,13 @@ public final class Encoding {
     ///
     /// @param purpose prevents that a hash or its signature is valid in another context
     public static byte[] hash(String purpose, byte[]... parts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(utf8("rumor " + purpose + "\n"));
-            for (byte[] part : parts) {
-                digest.update(
-                        ByteBuffer.allocate(Integer.BYTES).putInt(part.length).array());
-                digest.update(part);
-            }
-            return digest.digest();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(utf8("rumor " + purpose + "\n"));
+        for (byte[] part : parts) {
+            digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(part.length).array());
+            digest.update(part);
         }
+        return digest.digest();
     }
 
     public static byte[] utf8(String text) {

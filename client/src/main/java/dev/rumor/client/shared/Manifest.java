@@ -7,9 +7,7 @@ import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.SigningKey;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Utf8;
-import dev.rumor.client.wire.Sha256;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,10 +25,6 @@ public record Manifest(String prefix, String signer, SortedMap<String, String> h
 
     private static final Pattern ENTRY = Pattern.compile("([0-9a-f]{64})  ([^\n]*)");
     private static final Pattern SIGNATURE = Pattern.compile("signature ([\\w-]{43}) ([\\w-]{86})\n");
-
-    public static String hash(byte[] value) {
-        return HexFormat.of().formatHex(Sha256.newDigest().digest(value));
-    }
 
     public static byte[] sign(String prefix, SortedMap<String, String> hashes, SigningKey key) {
         StringBuilder text = new StringBuilder(header(prefix));

@@ -3,6 +3,7 @@ package dev.rumor.client.shared;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.text.ManifestKey;
+import dev.rumor.client.wire.Sha256;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class SignedSets {
         if (value == null) {
             throw RumorException.failed("the signed key " + key + " is missing");
         }
-        if (!Manifest.hash(value).equals(hash)) {
+        if (!Sha256.hex(value).equals(hash)) {
             throw RumorException.failed(key + " differs from its signed value");
         }
         return value;

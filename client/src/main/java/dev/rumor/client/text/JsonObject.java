@@ -7,7 +7,7 @@ import java.util.List;
 
 /// A JSON object for output. Its fields keep the order in which they were added.
 ///
-/// Released signatures of `Release01Client` name this class, so it is part of the library and cannot use Jackson.
+/// This class is part of the library, so it cannot use Jackson.
 public final class JsonObject {
 
     record Field(String name, Object value) {}
@@ -23,7 +23,9 @@ public final class JsonObject {
 
     public JsonObject without(String name) {
         JsonObject rest = new JsonObject();
-        fields().stream().filter(each -> !each.name().equals(name)).forEach(each -> rest.put(each.name(), each.value()));
+        fields().stream()
+                .filter(each -> !each.name().equals(name))
+                .forEach(each -> rest.put(each.name(), each.value()));
         return rest;
     }
 

@@ -2,13 +2,18 @@ package dev.rumor.client.wire;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import org.jspecify.annotations.NullMarked;
 
-/// Creates the digests of backups, purges and reverts.
+/// SHA-256 without a checked exception.
 @NullMarked
 public final class Sha256 {
 
     private Sha256() {}
+
+    public static String hex(byte[] content) {
+        return HexFormat.of().formatHex(newDigest().digest(content));
+    }
 
     public static MessageDigest newDigest() {
         try {

@@ -15,6 +15,7 @@ import dev.rumor.client.security.SigningKey;
 import dev.rumor.client.shared.Manifest;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Timestamps;
+import dev.rumor.client.wire.Sha256;
 import dev.rumor.fuzz.FuzzTarget;
 import dev.rumor.proto.entries.v1.StatementBody;
 import dev.rumor.proto.peer.v2.PeerFrame;
@@ -94,8 +95,8 @@ public class SecurityFuzzTest {
                     "manifest",
                     List.of("/", "..", "signature ", "prefix ", "f".repeat(64) + "  "),
                     SecurityFuzzTest::readManifest,
-                    "rumor-manifest 1\nprefix web/\n" + Manifest.hash(new byte[0]) + "  conf.d/sites/shop/site.conf\n"
-                            + Manifest.hash(new byte[1]) + "  templates/errors/not found.html\n");
+                    "rumor-manifest 1\nprefix web/\n" + Sha256.hex(new byte[0]) + "  conf.d/sites/shop/site.conf\n"
+                            + Sha256.hex(new byte[1]) + "  templates/errors/not found.html\n");
 
     private static NodeSecurity security;
 

@@ -20,7 +20,7 @@ public final class AgentCommands {
     }
 
     private static ApiResponse reload(ConsulRequest request, AgentHost host) {
-        request.require(Rights.Action.ADMIN);
+        request.require(Rights.Action.ADMIN, "");
         return ApiResponse.after(host.reload().get(), errors -> {
             if (!errors.isEmpty()) {
                 throw HttpError.withStatus(500, String.join("\n", errors));
@@ -32,7 +32,7 @@ public final class AgentCommands {
     /// An agent also leaves before a reboot, and returns with its services and its maintenance. `rumor leave` would
     /// delete both.
     private static ApiResponse leave(ConsulRequest request, AgentHost host, boolean isSecured) {
-        request.require(Rights.Action.ADMIN);
+        request.require(Rights.Action.ADMIN, "");
         if (!isSecured && !request.http().client().isOnThisHost()) {
             throw new HttpError(ErrorCode.DENIED, "without security, only a program on its host can stop the daemon");
         }

@@ -1,7 +1,6 @@
 package dev.rumor.consul.agent;
 
 import dev.rumor.client.CheckState;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consul.catalog.CatalogShapes;
@@ -74,9 +73,7 @@ public final class AgentHealth {
         routes.get("/agent/health/service/name/**", request -> {
             String name = subject(request);
             if (!request.rights().allows(Rights.Action.REGISTER, name)) {
-                request.rights().discoverDenial(name).ifPresent(denial -> {
-                    throw new HttpError(ErrorCode.DENIED, denial);
-                });
+                request.require(Rights.Action.DISCOVER, name);
             }
             return answer(request, service -> service.name().equalsIgnoreCase(name), true);
         });

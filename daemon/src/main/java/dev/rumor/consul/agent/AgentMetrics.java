@@ -36,7 +36,7 @@ public final class AgentMetrics {
     private AgentMetrics() {}
 
     public static ApiResponse answer(ConsulRequest request, AgentHost host) {
-        request.require(Rights.Action.METRICS);
+        request.require(Rights.Action.METRICS, "");
         Metrics metrics =
                 host.metrics().orElseThrow(() -> Unsupported.error("a daemon collects metrics only with --http"));
         boolean isPrometheus = request.parameter("format").equals("prometheus")

@@ -1,7 +1,6 @@
 package dev.rumor.consul.events;
 
 import dev.rumor.api.NodeApi;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consul.index.ContentVersion;
@@ -13,10 +12,8 @@ import dev.rumor.consul.query.QueryResult;
 import dev.rumor.consul.query.RouteTable;
 import dev.rumor.consul.syntax.JsonBytes;
 import dev.rumor.http.ApiResponse;
-import dev.rumor.http.HttpError;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -63,10 +60,7 @@ public final class EventEndpoint {
     }
 
     private ApiResponse list(ConsulRequest request, BlockingQueries queries) {
-        Optional<String> denial = request.rights().denial(Rights.Action.READ, UserEvent.TOPIC);
-        if (denial.isPresent()) {
-            throw new HttpError(ErrorCode.DENIED, denial.get());
-        }
+        request.require(Rights.Action.READ, UserEvent.TOPIC);
         String name = request.parameter("name");
         return queries.answer(request, new BlockingQueries.Query() {
             @Override
@@ -92,9 +86,7 @@ public final class EventEndpoint {
                 .toList();
         byte[] body = JsonBytes.of(json -> {
             json.writeStartArray();
-            for (UserEvent each : events) {
-                each.write(json);
-            }
+            events.forEach(each -> each.write(json));
             json.writeEndArray();
         });
         long index = events.isEmpty() ? 1 : events.getLast().index();

@@ -39,12 +39,8 @@ public record ConsulRequest(String route, ApiRequest http, Session session) {
 
     /// An unsigned 64-bit number; 0 if the parameter is absent.
     public long unsigned(String name) {
-        return has(name) ? parseUnsigned(name, parameter(name)) : 0;
-    }
-
-    static long parseUnsigned(String name, String text) {
         try {
-            return Long.parseUnsignedLong(text);
+            return has(name) ? Long.parseUnsignedLong(parameter(name)) : 0;
         } catch (NumberFormatException invalid) {
             throw HttpError.invalid("invalid " + name + ": use a number from 0 to " + Long.toUnsignedString(-1));
         }
@@ -73,8 +69,8 @@ public record ConsulRequest(String route, ApiRequest http, Session session) {
     }
 
     /// For a request that does not reach the node, which checks all other rights.
-    public void require(Rights.Action action) {
-        rights().denial(action, "").ifPresent(denial -> {
+    public void require(Rights.Action action, String subject) {
+        rights().denial(action, subject).ifPresent(denial -> {
             throw new HttpError(ErrorCode.DENIED, denial);
         });
     }

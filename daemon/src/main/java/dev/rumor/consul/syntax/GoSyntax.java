@@ -44,13 +44,14 @@ public final class GoSyntax {
         return Optional.of(bytes.toString(UTF_8));
     }
 
-    private static byte[] decode(String escape) {
+    /// @param escape a valid sequence, without its backslash
+    static byte[] decode(String escape) {
         String digits = escape.substring(1);
         return switch (escape.charAt(0)) {
             case 'u', 'U' -> Character.toString(Integer.parseInt(digits, 16)).getBytes(UTF_8);
             case 'x' -> HexFormat.of().parseHex(digits);
             case '0', '1', '2', '3' -> new byte[] {(byte) Integer.parseInt(escape, 8)};
-            default -> new byte[] {(byte) "\007\b\f\n\r\t\013\\".charAt("abfnrtv\\".indexOf(escape))};
+            default -> new byte[] {(byte) "\007\b\f\n\r\t\013\\\"".charAt("abfnrtv\\\"".indexOf(escape))};
         };
     }
 }

@@ -109,7 +109,7 @@ final class HclScanner {
             if (take(PLAIN)) {
                 bytes.writeBytes(matcher.group().getBytes(UTF_8));
             } else if (take(ESCAPE)) {
-                unescape(matcher.group(1), bytes);
+                bytes.writeBytes(GoSyntax.decode(matcher.group(1)));
             } else if (text.startsWith("${", position)) {
                 bytes.writeBytes(interpolation().getBytes(UTF_8));
             } else {
@@ -119,17 +119,6 @@ final class HclScanner {
         }
         position++;
         return Utf8.decode(bytes.toByteArray()).orElseThrow(() -> invalid(line, "the string is not valid UTF-8"));
-    }
-
-    private static void unescape(String escape, ByteArrayOutputStream bytes) {
-        switch (escape.charAt(0)) {
-            case '0', '1', '2', '3' -> bytes.write(Integer.parseInt(escape, 8));
-            case 'x' -> bytes.write(Integer.parseInt(escape.substring(1), 16));
-            case 'u', 'U' ->
-                bytes.writeBytes(Character.toString(Integer.parseInt(escape.substring(1), 16))
-                        .getBytes(UTF_8));
-            default -> bytes.write("\7\b\f\n\r\t\13\\\"".charAt("abfnrtv\\\"".indexOf(escape)));
-        }
     }
 
     /// Consul evaluates nothing. It keeps `${...}` as it is, including quotes and backslashes.

@@ -1,8 +1,8 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyWrites;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ record BeforeRollout(Map<String, List<String>> staged, Map<String, byte[]> files
     }
 
     private static String hash(@Nullable KeyValue value) {
-        return value == null || value.isDeleted() ? "" : KeyState.hash(value.value());
+        return value == null || value.isDeleted() ? "" : Sha256.hex(value.value());
     }
 
     /// Whether a value is gone without having become stable.

@@ -3,8 +3,8 @@ package dev.rumor.client.jobs;
 import dev.rumor.client.Address;
 import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.files.FileWrites;
-import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.security.LocalTokens;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +58,7 @@ final class InterruptedReloads {
     }
 
     private static String hash(String text) {
-        return KeyState.hash(text.getBytes(StandardCharsets.UTF_8));
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Returns why the job must not reload for this change.

@@ -6,6 +6,7 @@ import dev.rumor.client.cli.files.AccessOptions;
 import dev.rumor.client.cli.files.FileLayout;
 import dev.rumor.client.cli.formats.TomlSettings;
 import dev.rumor.client.consumers.Pacing;
+import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Quantity;
@@ -13,8 +14,6 @@ import dev.rumor.client.text.SmallFiles;
 import dev.rumor.client.text.UserText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -258,7 +257,6 @@ final class JobFile {
     }
 
     static String cannotRead(Path path, IOException e) {
-        String cause = e instanceof NoSuchFileException ? "it does not exist" : e.getMessage();
-        return "cannot read " + path + ": " + (e instanceof AccessDeniedException ? "permission denied" : cause);
+        return "cannot read " + path + ": " + CredentialFiles.reason(e);
     }
 }

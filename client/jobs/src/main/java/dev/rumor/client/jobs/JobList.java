@@ -1,9 +1,9 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.consumers.JobFiles;
 import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ record JobList(SortedMap<String, Job> jobs, SortedMap<String, HandlerJob> handle
 
     /// Ends the text with a hash of the whole name, so that different names remain different.
     static String shorten(String text, String name, int length) {
-        String end = "-" + KeyState.hash(name.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
+        String end = "-" + Sha256.hex(name.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
         int kept = Math.min(text.length(), length - end.length());
         return text.substring(0, Character.isHighSurrogate(text.charAt(kept - 1)) ? kept - 1 : kept) + end;
     }

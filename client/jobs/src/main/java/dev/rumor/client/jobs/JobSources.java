@@ -13,7 +13,6 @@ import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.consumers.SidecarRequests;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,10 +62,7 @@ final class JobSources implements AutoCloseable {
     /// @param observer receives each complete state of the keys on another thread, also a repeated one
     void start(NodeOptions node, String cursor, Consumer<KeyState> observer) {
         KeyStateBuilder builder = new KeyStateBuilder(cursor, conflict -> {}, observer.andThen(this::setKeys));
-        follow(keyWatch, event -> {
-            builder.setReadable(keyWatch.readablePrefixes());
-            builder.handle(event);
-        });
+        startThread(() -> builder.follow(keyWatch));
         for (String service : services) {
             // The watch of the keys already logs a lost connection.
             ServiceWatch watch = ServiceWatch.open(service, node.addresses(), node.options(), message -> {});
@@ -74,10 +70,10 @@ final class JobSources implements AutoCloseable {
             if (pacing.isPresent()) {
                 ListedInstances listed = new ListedInstances(
                         () -> askForRestarting(node, service, pacing.get()), all -> setInstances(service, all));
-                follow(watch, listed::update);
+                startThread(() -> watch.forEachRemaining(listed::update));
                 startThread(() -> refreshUntilClosed(listed));
             } else {
-                follow(watch, all -> setInstances(service, Instance.healthy(all)));
+                startThread(() -> watch.forEachRemaining(all -> setInstances(service, Instance.healthy(all))));
             }
         }
     }
@@ -99,10 +95,6 @@ final class JobSources implements AutoCloseable {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private <T> void follow(Iterator<T> watch, Consumer<T> receiver) {
-        startThread(() -> watch.forEachRemaining(receiver));
     }
 
     private void startThread(Runnable task) {

@@ -6,6 +6,7 @@ import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.ManifestKey;
+import dev.rumor.client.wire.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -50,7 +51,7 @@ record Layers(Job job, LocalHost host, List<String> prefixes) {
     /// Saved keys are valid only for the settings that have selected and verified them.
     String fingerprint() {
         String selection =
-                KeyState.hash(List.of(prefixes, job.patterns()).toString().getBytes(StandardCharsets.UTF_8));
+                Sha256.hex(List.of(prefixes, job.patterns()).toString().getBytes(StandardCharsets.UTF_8));
         return selection + " " + String.join(" ", job.sources().signers());
     }
 

@@ -1,7 +1,7 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.files.FilePaths;
+import dev.rumor.client.cli.files.FileLayout;
 import dev.rumor.client.jobs.secrets.Secrets;
 import dev.rumor.client.jobs.template.TemplateData;
 import dev.rumor.client.jobs.template.TemplateException;
@@ -153,9 +153,7 @@ final class Renderer {
                 withRevision.put(name, each.getValue());
             }
         }
-        FilePaths.of("", files, (path, problem) -> {
-            throw RumorException.failed("cannot write '" + path + "': " + problem);
-        });
+        FileLayout.requireValid(files.keySet(), "");
         String revision = revision(files);
         for (Map.Entry<String, byte[]> each : withRevision.entrySet()) {
             files.put(path(each.getKey()), new View(data, revision).render(each.getKey(), each.getValue()));

@@ -7,6 +7,7 @@ import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.SigningKey;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.shared.Manifest;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -46,7 +47,7 @@ class JobResultTest extends JobScenario {
     private String manifest(String prefix, String... names) {
         SortedMap<String, String> hashes = new TreeMap<>();
         for (String name : names) {
-            hashes.put(prefix + name, Manifest.hash("1".getBytes(UTF_8)));
+            hashes.put(prefix + name, Sha256.hex("1".getBytes(UTF_8)));
         }
         return new String(Manifest.sign(prefix, hashes, key), UTF_8);
     }

@@ -43,7 +43,8 @@ class JobResultsTest {
                                     KeyAttributes.NONE)
                             .result());
         }
-        KeyWrites writes = new KeyWrites(values, Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
+        KeyWrites writes =
+                new KeyWrites(new TreeMap<>(values), Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
         return new KeyState(String.join(" ", keys), new TreeMap<>(), true, cursor, cursor, 0, writes, null);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.KeyAttributes;
-import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -258,7 +258,7 @@ class JobUpdaterTest extends JobScenario {
         update();
         StringBuilder hashes = new StringBuilder();
         for (String name : List.of("keys", "instances", "rollout")) {
-            hashes.append(KeyState.hash(Files.readAllBytes(file(".rumor-watch/" + name))), 0, 8);
+            hashes.append(Sha256.hex(Files.readAllBytes(file(".rumor-watch/" + name))), 0, 8);
         }
         assertThat(hashes.toString()).isEqualTo("c9f59ef4503bfa5c3a9f13ff");
     }

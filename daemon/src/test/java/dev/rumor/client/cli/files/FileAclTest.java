@@ -2,7 +2,9 @@ package dev.rumor.client.cli.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.cli.state.InstanceList;
 import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.cli.state.KeyWrites;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.TreeMap;
@@ -83,7 +85,8 @@ class FileAclTest extends FileSetScenario {
         run("mkdir main; echo 0 >main/key");
         grant("main/key", ACCESS);
         try (KeyFiles watched = KeyFiles.open(home.resolve("main"), "", new AccessOptions(), log::add)) {
-            watched.prepare(new KeyState("", new TreeMap<>(contents("key=1")), true, "", "", 0));
+            watched.prepare(new KeyState(
+                    "", new TreeMap<>(contents("key=1")), true, "", "", 0, KeyWrites.NONE, InstanceList.NONE));
             watched.write();
             assertThat(listOf("main/key")).isEqualTo(list(4));
             watched.restore();

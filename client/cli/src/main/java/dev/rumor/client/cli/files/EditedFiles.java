@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.files;
 
-import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -43,12 +43,12 @@ record EditedFiles(FileJournal journal, Consumer<String> log) {
         byte[] replaced = journal.replaced.getOrDefault(path, Optional.empty()).orElse(null);
         return Arrays.equals(content, journal.good.get(path))
                 || Arrays.equals(content, replaced)
-                || KeyState.hash(content).equals(journal.planned.get(path))
+                || Sha256.hex(content).equals(journal.planned.get(path))
                 || journal.isChanging && !journal.hasPlannedAll;
     }
 
     private static String name(String path) {
         String name = URLEncoder.encode(path, StandardCharsets.UTF_8);
-        return name.length() <= FilePaths.MAX_NAME_BYTES ? name : KeyState.hash(path.getBytes(StandardCharsets.UTF_8));
+        return name.length() <= FilePaths.MAX_NAME_BYTES ? name : Sha256.hex(path.getBytes(StandardCharsets.UTF_8));
     }
 }

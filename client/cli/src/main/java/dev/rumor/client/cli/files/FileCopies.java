@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.files;
 
-import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 record FileCopies(Path directory) {
 
     Path of(String path) {
-        return directory.resolve(KeyState.hash(path.getBytes(StandardCharsets.UTF_8)));
+        return directory.resolve(Sha256.hex(path.getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Returns a free place for the copy.

@@ -117,7 +117,9 @@ public record FileLayout(Path directory, String mode, String owner, List<Rule> r
         return byPath;
     }
 
-    private static void requireValid(Iterable<String> paths, String root) {
+    /// @param root precedes each path
+    /// @throws RumorException if a file cannot have its path
+    public static void requireValid(Iterable<String> paths, String root) {
         SortedMap<String, byte[]> files = new TreeMap<>();
         paths.forEach(path -> files.put(path, new byte[0]));
         FilePaths.of(root, files, (path, problem) -> {

@@ -1,7 +1,9 @@
 package dev.rumor.client.cli.files;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.state.InstanceList;
 import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.cli.state.KeyWrites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -262,7 +264,7 @@ public final class FileSet implements AutoCloseable {
         wanted = contents;
         SortedMap<String, byte[]> values = new TreeMap<>();
         contents.forEach((path, content) -> values.put(journal.prefix + path, content));
-        KeyState state = new KeyState("", values, true, "", "", 0);
+        KeyState state = new KeyState("", values, true, "", "", 0, KeyWrites.NONE, InstanceList.NONE);
         if (journal.isReloading && isOnDisk(contents)) {
             Map<String, Optional<byte[]>> replaced = new TreeMap<>(journal.replaced);
             prepare(state);

@@ -5,6 +5,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.files.StagedFiles.Version;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyWrites;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -380,7 +381,7 @@ public final class KeyFiles implements ChangeTarget, AutoCloseable {
             } else {
                 journal.replaced.put(path, Optional.ofNullable(content));
             }
-            journal.planned.put(path, KeyState.hash(value));
+            journal.planned.put(path, Sha256.hex(value));
             tree.mounts()
                     .processWithOldVersion(tree.file(path))
                     .ifPresent(process -> report("the process " + process + " has mounted an earlier version of "
@@ -510,7 +511,7 @@ public final class KeyFiles implements ChangeTarget, AutoCloseable {
             return;
         }
         String planned = journal.planned.get(path);
-        if (changed.contains(path) || planned == null || planned.equals(KeyState.hash(content))) {
+        if (changed.contains(path) || planned == null || planned.equals(Sha256.hex(content))) {
             tree.rememberAccess(path);
             edits.keep(path, content, null);
             Files.delete(tree.file(path));

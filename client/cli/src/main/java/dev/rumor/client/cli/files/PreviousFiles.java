@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.files;
 
-import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ record PreviousFiles(FileJournal journal, FurtherDirectories further, FileTree t
             Files.move(link, file, StandardCopyOption.ATOMIC_MOVE);
         } else if (content != null
                 && Optional.empty().equals(journal.replaced.get(path))
-                && KeyState.hash(content).equals(journal.planned.get(path))) {
+                && Sha256.hex(content).equals(journal.planned.get(path))) {
             Files.delete(file);
         }
     }

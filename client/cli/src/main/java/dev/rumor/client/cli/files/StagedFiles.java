@@ -1,8 +1,8 @@
 package dev.rumor.client.cli.files;
 
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyWrites;
+import dev.rumor.client.wire.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collections;
@@ -220,11 +220,11 @@ final class StagedFiles {
     }
 
     private static String fingerprint(String id, byte[] content) {
-        return KeyState.hash((id + " " + KeyState.hash(content)).getBytes(StandardCharsets.UTF_8));
+        return Sha256.hex((id + " " + Sha256.hex(content)).getBytes(StandardCharsets.UTF_8));
     }
 
     private static String hashOf(@Nullable KeyValue value) {
-        return value == null || value.isDeleted() ? NO_FILE : KeyState.hash(value.value());
+        return value == null || value.isDeleted() ? NO_FILE : Sha256.hex(value.value());
     }
 
     void saveTo(Properties notes) {

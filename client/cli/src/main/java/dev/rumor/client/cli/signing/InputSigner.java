@@ -13,6 +13,7 @@ import dev.rumor.client.shared.Manifest;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.wire.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,7 @@ public final class InputSigner {
             } else if (change.value() == null) {
                 hashes.remove(each.key());
             } else {
-                hashes.put(each.key(), Manifest.hash(change.value()));
+                hashes.put(each.key(), Sha256.hex(change.value()));
             }
         }
         if (hashes.isEmpty()) {

@@ -8,6 +8,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.shared.Manifest;
 import dev.rumor.client.text.ManifestKey;
+import dev.rumor.client.wire.Sha256;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ record StoredManifests(RumorClient client) {
     /// The hashes of the stable values, by key.
     Map<String, String> hashes(String prefix) {
         Map<String, String> hashes = new HashMap<>();
-        client.forEachStableKey(prefix, each -> hashes.put(each.key(), Manifest.hash(each.value())));
+        client.forEachStableKey(prefix, each -> hashes.put(each.key(), Sha256.hex(each.value())));
         return hashes;
     }
 }

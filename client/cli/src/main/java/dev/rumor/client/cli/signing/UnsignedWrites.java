@@ -9,6 +9,7 @@ import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.shared.Manifest;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
+import dev.rumor.client.wire.Sha256;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -148,6 +149,6 @@ public final class UnsignedWrites {
         if (change == null) {
             return current;
         }
-        return change.value() == null ? null : Manifest.hash(change.value());
+        return change.value() == null ? null : Sha256.hex(change.value());
     }
 }

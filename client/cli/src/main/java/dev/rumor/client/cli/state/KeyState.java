@@ -1,9 +1,8 @@
 package dev.rumor.client.cli.state;
 
-import dev.rumor.client.KeyValue;
+import dev.rumor.client.wire.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;
@@ -29,39 +28,29 @@ public record KeyState(
 
     private static final int ID_BYTES = 6;
 
-    public KeyState(
-            String id,
-            SortedMap<String, byte[]> values,
-            boolean hadKeys,
-            String cursor,
-            String liveCursor,
-            int withdrawals) {
-        this(id, values, hadKeys, cursor, liveCursor, withdrawals, KeyWrites.NONE, InstanceList.NONE);
-    }
-
-    public static KeyState of(SortedMap<String, KeyValue> keys, boolean hadKeys, String cursor) {
-        MessageDigest digest = sha256();
+    public static KeyState of(KeyWrites writes, boolean hadKeys, String cursor, String liveCursor, int withdrawals) {
+        MessageDigest digest = Sha256.newDigest();
         SortedMap<String, byte[]> values = new TreeMap<>();
-        keys.forEach((key, value) -> {
+        writes.values().forEach((key, value) -> {
             digest.update((key + "\n" + value.id() + "\n").getBytes(StandardCharsets.UTF_8));
             values.put(key, value.value());
         });
         String id = HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
-        return new KeyState(id, Collections.unmodifiableSortedMap(values), hadKeys, cursor, cursor, 0);
-    }
-
-    public KeyState at(String newLiveCursor, int newWithdrawals) {
-        return new KeyState(id, values, hadKeys, cursor, newLiveCursor, newWithdrawals, writes, instances);
-    }
-
-    KeyState with(KeyWrites newWrites) {
-        return new KeyState(id, values, hadKeys, cursor, liveCursor, withdrawals, newWrites, instances);
+        return new KeyState(
+                id,
+                Collections.unmodifiableSortedMap(values),
+                hadKeys,
+                cursor,
+                liveCursor,
+                withdrawals,
+                writes,
+                InstanceList.NONE);
     }
 
     /// A state with one value that is not the result of a write.
     public static KeyState of(InstanceList instances) {
         byte[] value = instances.content().getBytes(StandardCharsets.UTF_8);
-        String id = HexFormat.of().formatHex(sha256().digest(value), 0, ID_BYTES);
+        String id = HexFormat.of().formatHex(Sha256.newDigest().digest(value), 0, ID_BYTES);
         SortedMap<String, byte[]> values =
                 Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(instances.key(), value)));
         return new KeyState(id, values, true, "", "", 0, KeyWrites.NONE, instances);
@@ -72,17 +61,5 @@ public record KeyState(
         return id.equals(earlier.id)
                 && hadKeys == earlier.hadKeys
                 && writes.readable().equals(earlier.writes.readable());
-    }
-
-    public static String hash(byte[] content) {
-        return HexFormat.of().formatHex(sha256().digest(content));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java runtime has SHA-256", e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.rumor.client.cli.state;
 
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.wire.CursorTracker;
 import java.util.Arrays;
@@ -52,6 +53,14 @@ public final class KeyStateBuilder {
         this.states = states;
     }
 
+    /// Returns when the watch has ended.
+    public void follow(KeyWatch watch) {
+        watch.forEachRemaining(event -> {
+            setReadable(watch.readablePrefixes());
+            handle(event);
+        });
+    }
+
     /// See [KeyWrites#readable].
     public void setReadable(List<String> prefixes) {
         readable = prefixes;
@@ -90,9 +99,7 @@ public final class KeyStateBuilder {
                     Set.copyOf(reverted),
                     readable,
                     lastRemoval);
-            states.accept(KeyState.of(keys, hadKeys, cursor)
-                    .at(live.cursor(), withdrawals)
-                    .with(writes));
+            states.accept(KeyState.of(writes, hadKeys, cursor, live.cursor(), withdrawals));
         }
     }
 

@@ -26,20 +26,10 @@ public final class KeyStateReader {
     /// @param watch must start with all current values
     /// @param cursor of the last state that an earlier process has received, or an empty string
     /// @param conflicts called on another thread
-    public static KeyStateReader start(KeyWatch watch, String cursor, Consumer<KeyEvent.Conflict> conflicts) {
-        return start(watch, cursor, conflicts, state -> {});
-    }
-
     /// @param observer receives each complete state on another thread, also a repeated one
     public static KeyStateReader start(
             KeyWatch watch, String cursor, Consumer<KeyEvent.Conflict> conflicts, Consumer<KeyState> observer) {
-        return start(publish -> {
-            KeyStateBuilder builder = new KeyStateBuilder(cursor, conflicts, observer.andThen(publish));
-            watch.forEachRemaining(event -> {
-                builder.setReadable(watch.readablePrefixes());
-                builder.handle(event);
-            });
-        });
+        return start(publish -> new KeyStateBuilder(cursor, conflicts, observer.andThen(publish)).follow(watch));
     }
 
     /// @param source passes each state to its argument, and returns when the watch has ended

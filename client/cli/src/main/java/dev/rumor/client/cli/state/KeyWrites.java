@@ -3,11 +3,13 @@ package dev.rumor.client.cli.state;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param lastRemoval the newest stable deletion, or return to the stable values, that the watch has received
 @NullMarked
 public record KeyWrites(
-        Map<String, KeyValue> values,
+        SortedMap<String, KeyValue> values,
         Map<String, KeyValue> staged,
         Map<String, RecordId> completed,
         Set<String> reverted,
@@ -44,7 +46,7 @@ public record KeyWrites(
     }
 
     public static final KeyWrites NONE =
-            new KeyWrites(Map.of(), Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
+            new KeyWrites(Collections.emptySortedMap(), Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
 
     /// The id of the newest write or removal, or an empty string.
     public String newestId() {

@@ -34,10 +34,6 @@ public final class CommandGate implements AutoCloseable {
     private @Nullable Report unsentFailure;
     private @Nullable Report unsentSuccess;
 
-    CommandGate(KeyWatch watch) {
-        this(watch, () -> {});
-    }
-
     /// @param preparation precedes each report, and can block
     public CommandGate(KeyWatch watch, Runnable preparation) {
         this(report -> {

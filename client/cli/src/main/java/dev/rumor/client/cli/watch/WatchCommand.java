@@ -122,7 +122,11 @@ public final class WatchCommand extends ClientCommand {
                 return;
             }
             if (apply.areUsed()) {
-                apply.run(prefix, node, cursor -> KeyStateReader.start(watch, cursor, this::printConflict), stdio);
+                apply.run(
+                        prefix,
+                        node,
+                        cursor -> KeyStateReader.start(watch, cursor, this::printConflict, state -> {}),
+                        stdio);
                 return;
             }
             while (watch.hasNext()) {
@@ -146,7 +150,7 @@ public final class WatchCommand extends ClientCommand {
     }
 
     private void applyAsGate(KeyWatch watch) {
-        try (CommandGate gate = new CommandGate(watch)) {
+        try (CommandGate gate = new CommandGate(watch, () -> {})) {
             Function<String, KeyStateReader> start =
                     cursor -> KeyStateReader.start(watch, cursor, this::printConflict, gate::received);
             apply.run(prefix, node, start, gate::finished, stdio);

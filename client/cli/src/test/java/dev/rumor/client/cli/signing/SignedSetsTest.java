@@ -8,6 +8,7 @@ import dev.rumor.client.security.Token;
 import dev.rumor.client.shared.Manifest;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ class SignedSetsTest {
 
     private void sign(String prefix, Token signer, String... listed) {
         SortedMap<String, String> hashes = new TreeMap<>();
-        Stream.of(listed).forEach(key -> hashes.put(key, Manifest.hash(keys.get(key))));
+        Stream.of(listed).forEach(key -> hashes.put(key, Sha256.hex(keys.get(key))));
         keys.put(prefix + ManifestKey.NAME, Manifest.sign(prefix, hashes, signer.key()));
     }
 

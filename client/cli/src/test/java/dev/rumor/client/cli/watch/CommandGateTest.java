@@ -2,7 +2,9 @@ package dev.rumor.client.cli.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.cli.state.InstanceList;
 import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.cli.state.KeyWrites;
 import dev.rumor.client.cli.watch.CommandGate.Failure;
 import dev.rumor.client.cli.watch.CommandGate.Report;
 import java.util.Optional;
@@ -21,7 +23,11 @@ class CommandGateTest {
     private final CompletableFuture<Void> nodeReads = new CompletableFuture<>();
 
     private static KeyState state(int number) {
-        return new KeyState("s" + number, new TreeMap<>(), true, "", "c" + number, 0);
+        return state(number, "c" + number);
+    }
+
+    private static KeyState state(int number, String cursor) {
+        return new KeyState("s" + number, new TreeMap<>(), true, "", cursor, 0, KeyWrites.NONE, InstanceList.NONE);
     }
 
     private void send(Report report) {
@@ -42,7 +48,7 @@ class CommandGateTest {
             gate.finished(state(2), FAILURE);
             nodeReads.complete(null);
             assertThat(next()).isEqualTo(new Report("c2", FAILURE));
-            gate.received(state(2).at("reconnected", 0));
+            gate.received(state(2, "reconnected"));
             assertThat(next()).isEqualTo(new Report("reconnected", FAILURE));
         }
     }
@@ -54,7 +60,7 @@ class CommandGateTest {
             assertThat(next().cursor()).isEqualTo("c0");
             for (int k = 1; k < 1_000; k++) {
                 gate.finished(state(k), k % 100 == 0 ? FAILURE : Optional.empty());
-                gate.received(state(k).at("repeated" + k, 0));
+                gate.received(state(k, "repeated" + k));
             }
             nodeReads.complete(null);
 

@@ -25,6 +25,7 @@ import dev.rumor.client.cli.files.KeyFiles;
 import dev.rumor.client.cli.state.InstanceList;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyStateReader;
+import dev.rumor.client.cli.state.KeyWrites;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -140,7 +142,7 @@ class WatchExecTest {
                 ChangeCommand.FIRST_WARNING,
                 null);
         try (KeyWatch watch = open()) {
-            KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> writeTo(end));
+            KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> writeTo(end), state -> {});
             new ChangeApplier(
                             new ChangeTarget.Memory(),
                             Optional.of(command),
@@ -193,7 +195,7 @@ class WatchExecTest {
             }
         };
         try (KeyWatch watch = open()) {
-            KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> received.countDown());
+            KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> received.countDown(), state -> {});
             new ChangeApplier(target, Optional.empty(), Optional.empty(), RevertedKeys.RECEIVED, silent())
                     .run(
                             reader,
@@ -252,7 +254,8 @@ class WatchExecTest {
             next.put("nginx/a", FakeKeys.value("nginx/a", "2"));
             next.put("nginx/b", FakeKeys.value("nginx/b", "2"));
             next.put("nginx/c", FakeKeys.value("nginx/c", "2"));
-            files.prepare(KeyState.of(next, true, ""));
+            KeyWrites writes = new KeyWrites(next, Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
+            files.prepare(KeyState.of(writes, true, "", "", 0));
             files.write();
         }
         assertThat(file("b")).hasContent("2");

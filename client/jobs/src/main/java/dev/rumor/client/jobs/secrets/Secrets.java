@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -82,7 +81,7 @@ public final class Secrets {
     }
 
     private static String word(String ciphertext) {
-        return "secret-" + HexFormat.of().formatHex(Sha256.newDigest().digest(ciphertext.getBytes(UTF_8)), 0, 3);
+        return "secret-" + Sha256.hex(ciphertext.getBytes(UTF_8)).substring(0, 6);
     }
 
     /// Undoes the changes of editors, git and PowerShell on Windows. Invalid bytes are no error, because a file of age
