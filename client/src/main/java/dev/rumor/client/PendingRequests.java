@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.io.IOException;
@@ -79,18 +80,12 @@ final class PendingRequests implements AutoCloseable {
     }
 
     PendingRequests start() {
-        startThread(this::receiveReplies, "rumor-client");
+        DaemonThreads.start("rumor-client", this::receiveReplies);
         return this;
     }
 
     LocalHost host() {
         return connection.host();
-    }
-
-    private static void startThread(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     /// Whether a new request would certainly fail. No thread reads an idle connection, so this method looks for its
@@ -233,7 +228,7 @@ final class PendingRequests implements AutoCloseable {
         requestQueued.signal();
         if (!hasSender) {
             hasSender = true;
-            startThread(this::sendRequests, "rumor-client-sender");
+            DaemonThreads.start("rumor-client-sender", this::sendRequests);
         }
     }
 

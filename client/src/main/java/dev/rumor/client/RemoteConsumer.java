@@ -4,6 +4,7 @@ import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.RequestLimits;
@@ -64,9 +65,7 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
         reconnector.open();
         this.link = reconnector.current();
         this.settled = link;
-        Thread receiver = new Thread(this::receiveAll, "rumor-consumer");
-        receiver.setDaemon(true);
-        receiver.start();
+        DaemonThreads.start("rumor-consumer", this::receiveAll);
     }
 
     /// A daemon can forget a consumer, so each later request states the position.

@@ -2,6 +2,7 @@ package dev.rumor.client.consumers;
 
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.internal.DaemonThreads;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -38,9 +39,7 @@ abstract class ReopeningThread<S> implements AutoCloseable {
     final void start() {
         S first = open();
         source = first;
-        Thread thread = new Thread(() -> run(first), "rumor-callbacks");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("rumor-callbacks", () -> run(first));
     }
 
     private void run(S first) {

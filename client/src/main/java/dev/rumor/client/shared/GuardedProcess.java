@@ -1,5 +1,6 @@
 package dev.rumor.client.shared;
 
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.text.HostText;
 import dev.rumor.client.text.TerminalText;
 import java.io.File;
@@ -162,9 +163,7 @@ public final class GuardedProcess implements AutoCloseable {
         if (input.length == 0) {
             guarded.permit(input);
         } else {
-            Thread writer = new Thread(() -> guarded.permit(input), "rumor-command-input");
-            writer.setDaemon(true);
-            writer.start();
+            DaemonThreads.start("rumor-command-input", () -> guarded.permit(input));
         }
         return guarded;
     }

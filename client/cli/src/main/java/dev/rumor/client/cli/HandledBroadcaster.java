@@ -15,6 +15,7 @@ import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.internal.Contents;
+import dev.rumor.client.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -100,9 +101,7 @@ final class HandledBroadcaster {
     /// @param broadcaster uses another client, and has not started
     /// @return the exit code
     int sendLines(LineBroadcaster broadcaster, FailureReport report) throws InterruptedException {
-        Thread reader = new Thread(() -> addTurns(broadcaster, report), "rumor-stored-lines");
-        reader.setDaemon(true);
-        reader.start();
+        Thread reader = DaemonThreads.start("rumor-stored-lines", () -> addTurns(broadcaster, report));
         int worst = ExitCode.DONE.number();
         try {
             for (int code = turns.take().await(); code >= 0; code = turns.take().await()) {

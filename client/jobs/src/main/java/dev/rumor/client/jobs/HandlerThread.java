@@ -12,6 +12,7 @@ import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.watch.RecordHandler;
 import dev.rumor.client.cli.watch.ShellCommand;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.security.OriginVerification;
 import java.time.Clock;
 import java.util.Optional;
@@ -46,9 +47,8 @@ final class HandlerThread {
         this.process = sidecar.process();
         this.log = log;
         Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
-        thread = new Thread(() -> repeat(new ProblemReport(name, Optional.empty(), sidecar), earlier), "rumor-handler");
-        thread.setDaemon(true);
-        thread.start();
+        thread = DaemonThreads.start(
+                "rumor-handler", () -> repeat(new ProblemReport(name, Optional.empty(), sidecar), earlier));
     }
 
     private void repeat(ProblemReport report, Optional<Thread> predecessor) {

@@ -5,6 +5,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.consumers.JobFiles;
 import dev.rumor.client.consumers.SidecarRequests;
+import dev.rumor.client.internal.DaemonThreads;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -39,9 +40,7 @@ final class JobRetention implements AutoCloseable {
             long delay = thread == null && files.definitions().isEmpty() ? MOUNT_MILLIS : 0;
             close();
             current = files;
-            thread = new Thread(() -> repeat(files, delay), "rumor-job-retention");
-            thread.setDaemon(true);
-            thread.start();
+            thread = DaemonThreads.start("rumor-job-retention", () -> repeat(files, delay));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.rumor.client.jobs;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
+import dev.rumor.client.internal.DaemonThreads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +34,7 @@ final class JobThread {
         this.locks = locks;
         this.log = log;
         Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
-        thread = new Thread(() -> repeat(earlier), "rumor-job");
-        thread.setDaemon(true);
-        thread.start();
+        thread = DaemonThreads.start("rumor-job", () -> repeat(earlier));
     }
 
     private void repeat(Optional<Thread> predecessor) {

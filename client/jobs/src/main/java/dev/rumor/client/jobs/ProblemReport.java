@@ -10,6 +10,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.internal.DaemonThreads;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -49,9 +50,7 @@ final class ProblemReport {
         Optional.ofNullable(thread).ifPresent(Thread::interrupt);
         thread = null;
         if (!text.isEmpty()) {
-            thread = new Thread(this::report, "rumor-job-problem");
-            thread.setDaemon(true);
-            thread.start();
+            thread = DaemonThreads.start("rumor-job-problem", this::report);
         }
         return true;
     }

@@ -7,6 +7,7 @@ import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.consumers.RestartRequest;
 import dev.rumor.client.consumers.RestartRequest.Step;
 import dev.rumor.client.consumers.SidecarRequests;
+import dev.rumor.client.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,11 +25,8 @@ final class RestartLease implements PacedReloads.Daemon {
     private final Job job;
     private final Pacing pacing;
     private final NodeOptions node;
-    private final ScheduledExecutorService repeater = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "rumor-job-restart");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService repeater =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("rumor-job-restart"));
 
     private @Nullable RumorClient client;
     private String change = "";

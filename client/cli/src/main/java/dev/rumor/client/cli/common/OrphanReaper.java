@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.common;
 
+import dev.rumor.client.internal.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,9 +33,7 @@ public final class OrphanReaper {
     /// Does nothing unless this process has the number 1.
     public static void start() {
         if (Files.exists(Path.of(CHILDREN))) {
-            Thread thread = new Thread(new OrphanReaper()::run, "rumor-orphans");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("rumor-orphans", new OrphanReaper()::run);
         }
     }
 

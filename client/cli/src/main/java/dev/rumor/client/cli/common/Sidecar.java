@@ -4,6 +4,7 @@ import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.SidecarRequests;
+import dev.rumor.client.internal.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,11 +43,7 @@ public record Sidecar(ClientProcess process, NodeOptions node) {
                                 new SidecarRequests(client).endProcess(process);
                             }
                         },
-                        task -> {
-                            Thread thread = new Thread(task, "rumor-end");
-                            thread.setDaemon(true);
-                            thread.start();
-                        })
+                        task -> DaemonThreads.start("rumor-end", task))
                 .exceptionally(failure -> null)
                 .completeOnTimeout(null, END_TIME.toMillis(), TimeUnit.MILLISECONDS)
                 .join();

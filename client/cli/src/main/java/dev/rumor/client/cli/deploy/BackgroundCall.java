@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.deploy;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -18,9 +19,7 @@ final class BackgroundCall<T> implements AutoCloseable {
 
     BackgroundCall(Supplier<T> requests) {
         task = new FutureTask<>(requests::get);
-        Thread thread = new Thread(task, "rumor-rollout");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("rumor-rollout", task);
     }
 
     /// Returns nothing if the call is still running after this time.

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.state;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -35,9 +36,7 @@ public final class KeyStateReader {
     /// @param source passes each state to its argument, and returns when the watch has ended
     public static KeyStateReader start(Consumer<Consumer<KeyState>> source) {
         KeyStateReader reader = new KeyStateReader();
-        Thread thread = new Thread(() -> reader.receive(source), "rumor-watch");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("rumor-watch", () -> reader.receive(source));
         return reader;
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.cli.files.FileWrites;
+import dev.rumor.client.internal.DaemonThreads;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -166,9 +167,7 @@ final class CommandOutput implements AutoCloseable {
     }
 
     private void follow(InputStream copy) {
-        Thread reader = new Thread(() -> read(copy), "rumor-command-output");
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("rumor-command-output", () -> read(copy));
         copies++;
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.internal.DaemonThreads;
 import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,11 +24,8 @@ public final class HostLookups {
     public static Set<String> unresolved(Set<String> names) {
         Set<String> unresolved = ConcurrentHashMap.newKeySet();
         unresolved.addAll(names);
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
-            Thread thread = new Thread(task, "rumor-lookup");
-            thread.setDaemon(true); // a lookup cannot be interrupted
-            return thread;
-        });
+        // A lookup cannot be interrupted.
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS, DaemonThreads.named("rumor-lookup"));
         try {
             names.forEach(name -> threads.submit(() -> {
                 InetAddress.getByName(name);

@@ -6,6 +6,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.security.UnknownNodeException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -104,9 +105,7 @@ final class HostResults implements AutoCloseable {
             throwIfPermanent(e);
             log.accept("cannot save the result of this host: " + e.getMessage() + "; trying again");
             unsaved.set(value);
-            Thread thread = new Thread(this::writeLater, "rumor-result");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("rumor-result", this::writeLater);
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,12 +40,12 @@ final class DecryptionProcess {
         Process process = start(command, environment);
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
-            inBackground(() -> write(process, input));
+            DaemonThreads.start("rumor-decrypt", () -> write(process, input));
             FutureTask<byte[]> output =
                     new FutureTask<>(() -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES + 1));
             FutureTask<String> errors = new FutureTask<>(() -> readErrors(process));
-            inBackground(output);
-            inBackground(errors);
+            DaemonThreads.start("rumor-decrypt", output);
+            DaemonThreads.start("rumor-decrypt", errors);
             byte[] plain = output.get(deadline - System.nanoTime(), NANOSECONDS);
             if (plain.length > MAX_OUTPUT_BYTES) {
                 throw new IOException("the output of " + program + " exceeds " + Quantity.bytes(MAX_OUTPUT_BYTES));
@@ -79,12 +80,6 @@ final class DecryptionProcess {
             throw new IOException(
                     "cannot start the program " + command.get(0) + "; install it in a directory of PATH", e);
         }
-    }
-
-    private static void inBackground(Runnable task) {
-        Thread thread = new Thread(task, "rumor-decrypt");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private static void write(Process process, byte[] input) {
