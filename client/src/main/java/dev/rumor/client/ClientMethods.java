@@ -42,12 +42,11 @@ final class ClientMethods implements ClientAccess {
     @Override
     public Subscription subscribe(
             ReadOptions options,
-            TopicPatterns topics,
             OriginVerification origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {
-        return Subscription.open(options, topics, origins, nodes, connect, log);
+        return Subscription.open(options, origins, nodes, connect, log);
     }
 
     @Override

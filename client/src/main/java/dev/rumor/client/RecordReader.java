@@ -44,7 +44,6 @@ final class RecordReader implements AutoCloseable {
     static RecordReader start(
             Connection connection,
             ReadOptions options,
-            TopicPatterns topics,
             boolean follow,
             ContactChanges contact,
             OriginVerification origins) {
@@ -54,8 +53,8 @@ final class RecordReader implements AutoCloseable {
                 .setFollow(follow)
                 .addAllOrigins(origins.trusted().all());
         options.topic().ifPresent(request::setTopic);
-        if (!topics.equals(TopicPatterns.ALL)) {
-            request.addAllTopics(topics.patterns());
+        if (!options.topics().equals(TopicPatterns.ALL)) {
+            request.addAllTopics(options.topics().patterns());
         }
         connection.requireSupport(origins.trusted());
 

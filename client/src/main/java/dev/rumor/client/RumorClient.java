@@ -330,35 +330,24 @@ public final class RumorClient implements AutoCloseable {
     /// @param topic null for all topics
     /// @param limit the maximum number of records; 0 for no limit
     public Stream<ReceivedRecord> read(String topic, long limit) {
-        return readWithSuffixes(new ReadOptions("start", Optional.ofNullable(topic), limit))
+        return readWithSuffixes(new ReadOptions("start", Optional.ofNullable(topic), TopicPatterns.ALL, limit))
                 .filter(ReadEvent.Received.class::isInstance)
                 .map(event -> ((ReadEvent.Received) event).record());
     }
 
     /// Like [#read(String, long)], but can continue after a cursor, and also returns cursors and gaps.
     public Stream<ReadEvent> read(ReadOptions options) {
-        return read(options, TopicPatterns.ALL);
-    }
-
-    /// Like [#read(ReadOptions)], with only the records that match the patterns.
-    public Stream<ReadEvent> read(ReadOptions options, TopicPatterns topics) {
-        return startReader(options, topics).stream(false);
+        return startReader(options).stream(false);
     }
 
     /// Like [#read(ReadOptions)], but with the cursors of [Subscription#nextWithSuffix].
     public Stream<ReadEvent> readWithSuffixes(ReadOptions options) {
-        return readWithSuffixes(options, TopicPatterns.ALL);
+        return startReader(options).stream(true);
     }
 
-    /// Like [#readWithSuffixes(ReadOptions)], with only the records that match the patterns.
-    public Stream<ReadEvent> readWithSuffixes(ReadOptions options, TopicPatterns topics) {
-        return startReader(options, topics).stream(true);
-    }
-
-    private RecordReader startReader(ReadOptions read, TopicPatterns topics) {
+    private RecordReader startReader(ReadOptions read) {
         Arguments.required(read, "options");
-        Arguments.required(topics, "topics");
-        return RecordReader.start(open(), read, topics, false, new ContactChanges(), OriginVerification.NONE);
+        return RecordReader.start(open(), read, false, new ContactChanges(), OriginVerification.NONE);
     }
 
     /// Reads the stored records like [#read], and then new records in the order in which they arrive at the
@@ -379,11 +368,6 @@ public final class RumorClient implements AutoCloseable {
     /// @param others other daemons of the same cluster
     public Subscription subscribe(ReadOptions options, Address... others) {
         return Subscription.open(options, nodes(others), this.options, message -> {});
-    }
-
-    /// Like [#subscribe(ReadOptions, Address...)], with only the records that match the patterns.
-    public Subscription subscribe(ReadOptions options, TopicPatterns topics, Address... others) {
-        return Subscription.open(options, topics, nodes(others), this.options, message -> {});
     }
 
     private List<Address> nodes(Address[] others) {

@@ -38,7 +38,6 @@ import java.util.function.Consumer;
 public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
 
     private final Reconnector<RecordReader> reconnector;
-    private final TopicPatterns topics;
     private final OriginVerification origins;
     private final ContactChanges contact = new ContactChanges();
     private ReadOptions options;
@@ -46,12 +45,10 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
 
     private Subscription(
             ReadOptions options,
-            TopicPatterns topics,
             OriginVerification origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {
-        this.topics = Arguments.required(topics, "topics");
         this.origins = origins;
         this.options = Arguments.required(options, "options");
         this.reconnector = new Reconnector<>(nodes, connect, ClientIdentity.UNNAMED, log, this::start);
@@ -71,27 +68,16 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
     /// Like [#open(ReadOptions, List, Duration, Consumer)], but the nodes can use encryption.
     public static Subscription open(
             ReadOptions options, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
-        return open(options, TopicPatterns.ALL, nodes, connect, log);
-    }
-
-    /// Like [#open(ReadOptions, List, ConnectOptions, Consumer)], with only the records that match the patterns.
-    public static Subscription open(
-            ReadOptions options,
-            TopicPatterns topics,
-            List<Address> nodes,
-            ConnectOptions connect,
-            Consumer<String> log) {
-        return open(options, topics, OriginVerification.NONE, nodes, connect, log);
+        return open(options, OriginVerification.NONE, nodes, connect, log);
     }
 
     static Subscription open(
             ReadOptions options,
-            TopicPatterns topics,
             OriginVerification origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {
-        Subscription subscription = new Subscription(options, topics, origins, nodes, connect, log);
+        Subscription subscription = new Subscription(options, origins, nodes, connect, log);
         subscription.reconnector.open();
         return subscription;
     }
@@ -100,10 +86,10 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
     private RecordReader start(Connection connection) {
         if (reconnector.current() != null) {
             long limit = options.limit() == 0 ? 0 : options.limit() - receivedRecords;
-            options = new ReadOptions(reconnector.current().cursor(), options.topic(), limit);
+            options = new ReadOptions(reconnector.current().cursor(), options.topic(), options.topics(), limit);
             receivedRecords = 0;
         }
-        RecordReader reader = RecordReader.start(connection, options, topics, true, contact, origins);
+        RecordReader reader = RecordReader.start(connection, options, true, contact, origins);
         reader.receive();
         return reader;
     }

@@ -96,8 +96,10 @@ class NullArgumentsTest {
         assertNames("id", () -> KeyChange.delete("a").ifMatch(null));
         assertNames("expected", () -> new KeyChange("a", BYTES, TIME, false, null, 0));
         assertNames("cursor", () -> ReadOptions.after(null));
-        assertNames("from", () -> new ReadOptions(null, Optional.empty(), 0));
-        assertNames("topic", () -> ReadOptions.now().topic(null), () -> new ReadOptions("now", null, 0));
+        assertNames("from", () -> new ReadOptions(null, Optional.empty(), TopicPatterns.ALL, 0));
+        assertNames(
+                "topic", () -> ReadOptions.now().topic(null), () -> new ReadOptions("now", null, TopicPatterns.ALL, 0));
+        assertNames("topics", () -> ReadOptions.now().topics(null));
         assertNames("within", () -> Wait.majority(null));
         assertNames("quorum", () -> Wait.parse(null, TIME), () -> new Wait(null, 0, TIME));
     }

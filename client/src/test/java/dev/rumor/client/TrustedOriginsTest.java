@@ -72,11 +72,6 @@ class TrustedOriginsTest {
 
     private static Subscription subscribe(FakeDaemon daemon, String... origins) {
         return Subscription.open(
-                ReadOptions.now(),
-                TopicPatterns.ALL,
-                keys(origins),
-                List.of(daemon.address()),
-                ConnectOptions.of(TIMEOUT),
-                null);
+                ReadOptions.now(), keys(origins), List.of(daemon.address()), ConnectOptions.of(TIMEOUT), null);
     }
 }

@@ -9,7 +9,6 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Subscription;
-import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobReport;
@@ -46,7 +45,6 @@ public interface ClientAccess {
 
     Subscription subscribe(
             ReadOptions options,
-            TopicPatterns topics,
             OriginVerification origins,
             List<Address> nodes,
             ConnectOptions connect,

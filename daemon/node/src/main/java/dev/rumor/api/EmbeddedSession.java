@@ -3,7 +3,6 @@ package dev.rumor.api;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.TopicPatterns;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +32,7 @@ public interface EmbeddedSession extends Session {
 
     /// Like [#read], but without empty batches. The node keeps unread records as long as possible. It also opens
     /// a reader from now if a new node has not met its cluster after a few seconds.
-    CompletableFuture<Batches<RecordBatch>> subscribe(ReadOptions options, TopicPatterns topics, boolean needsCursors);
+    CompletableFuture<Batches<RecordBatch>> subscribe(ReadOptions options, boolean needsCursors);
 
     /// Runs code of the application on virtual threads.
     Executor callbacks();

@@ -16,7 +16,6 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Status;
-import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.AccessList;
@@ -119,15 +118,11 @@ public interface Session {
     /// @param batch 1 to [dev.rumor.client.RumorClient#MAX_RECORDS] records
     CompletableFuture<Acknowledgement> broadcast(List<NewRecord> batch, Wait wait);
 
+    /// A read from now fails with [dev.rumor.client.ErrorCode#NOT_READY] while a new node has not met its cluster.
+    ///
     /// @param follows whether to continue with new records. If there are none for two seconds, a batch contains
     ///     only the cursor
-    default CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows) {
-        return read(options, TopicPatterns.ALL, follows);
-    }
-
-    /// Like [#read(ReadOptions, boolean)], with only the records that match the patterns. A read from now fails with
-    /// [dev.rumor.client.ErrorCode#NOT_READY] while a new node has not met its cluster.
-    CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, TopicPatterns topics, boolean follows);
+    CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows);
 
     /// See [NodeApi#outOfContact].
     Optional<Duration> outOfContact();

@@ -47,7 +47,6 @@ import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
-import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.WatchedValues;
@@ -235,10 +234,7 @@ public final class Rumor implements AutoCloseable {
         Consumer<RecordRange> gaps = gap ->
                 node.log().warn("a subscriber missed records that were deleted before it received them: {}", gap);
         return ListenerSubscription.ofViews(
-                        await(session.subscribe(ReadOptions.now(), TopicPatterns.ALL, false)),
-                        session.callbacks(),
-                        consumer,
-                        gaps)
+                        await(session.subscribe(ReadOptions.now(), false)), session.callbacks(), consumer, gaps)
                 .of(session);
     }
 
@@ -255,15 +251,9 @@ public final class Rumor implements AutoCloseable {
     ///
     /// @throws RumorException if the node has stopped, or if the cursor is invalid
     public ListenerSubscription subscribe(ReadOptions options, Consumer<ReadEvent> listener) {
-        return subscribe(options, TopicPatterns.ALL, listener);
-    }
-
-    /// Like [#subscribe(ReadOptions, Consumer)], with only the records that match the patterns.
-    public ListenerSubscription subscribe(ReadOptions options, TopicPatterns topics, Consumer<ReadEvent> listener) {
         requireNonNull(listener, "listener");
-        requireNonNull(topics, "topics");
         return ListenerSubscription.ofRecords(
-                        await(session.subscribe(requireNonNull(options, "options"), topics, true)),
+                        await(session.subscribe(requireNonNull(options, "options"), true)),
                         session.callbacks(),
                         listener)
                 .of(session);

@@ -14,7 +14,6 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.NodeLoop;
@@ -149,15 +148,14 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     }
 
     @Override
-    public CompletableFuture<Batches<RecordBatch>> subscribe(
-            ReadOptions options, TopicPatterns topics, boolean needsCursors) {
+    public CompletableFuture<Batches<RecordBatch>> subscribe(ReadOptions options, boolean needsCursors) {
         Consumer<LogReader> configure = reader -> {
             reader.setInProcess();
             if (!needsCursors) {
                 reader.disableCursors();
             }
         };
-        return start(answer -> records.subscribe(options, topics, configure, answer));
+        return start(answer -> records.subscribe(options, configure, answer));
     }
 
     @Override

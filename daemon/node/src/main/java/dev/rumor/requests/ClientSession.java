@@ -33,7 +33,6 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.AccessList;
@@ -217,9 +216,9 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
-    public CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, TopicPatterns topics, boolean follows) {
+    public CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows) {
         Consumer<LogReader> configure = usesSuffixes ? LogReader::useSuffixes : reader -> {};
-        return query(answer -> records.read(options, topics, follows, configure, answer), maxWait);
+        return query(answer -> records.read(options, follows, configure, answer), maxWait);
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
@@ -82,27 +81,21 @@ record RecordRequests(NodeRequests parts, Principal client) {
 
     /// @param configure is called on the event loop, before the reader returns a batch
     void read(
-            ReadOptions options,
-            TopicPatterns topics,
-            boolean follows,
-            Consumer<LogReader> configure,
-            Answer<Batches<RecordBatch>> answer) {
-        Checks.allow(readDenial(options, topics));
+            ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
+
+        Checks.allow(readDenial(options));
         whenStartIsKnown(options.from(), answer, () -> {
             if (parts.subscriptions().lacksNow(options.from())) {
                 throw parts.keys().whyNotReady().orElseGet(NodeException::notSynchronised);
             }
-            open(options, topics, follows, configure, answer);
+            open(options, follows, configure, answer);
         });
     }
 
     /// An application can subscribe before it starts the seed of its node, so this request must not need one.
-    void subscribe(
-            ReadOptions options,
-            TopicPatterns topics,
-            Consumer<LogReader> configure,
-            Answer<Batches<RecordBatch>> answer) {
-        whenStartIsKnown(options.from(), answer, () -> open(options, topics, true, configure, answer));
+    void subscribe(ReadOptions options, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
+
+        whenStartIsKnown(options.from(), answer, () -> open(options, true, configure, answer));
     }
 
     void whenStartIsKnown(String from, Answer<?> answer, Runnable action) {
@@ -110,23 +103,20 @@ record RecordRequests(NodeRequests parts, Principal client) {
     }
 
     private void open(
-            ReadOptions options,
-            TopicPatterns topics,
-            boolean follows,
-            Consumer<LogReader> configure,
-            Answer<Batches<RecordBatch>> answer) {
+            ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
+
         long limit = options.limit() == 0 ? Long.MAX_VALUE : options.limit();
         Predicate<String> selected =
-                topic -> topics.matches(topic) && client.rights().mayRead(topic);
+                topic -> options.topics().matches(topic) && client.rights().mayRead(topic);
         LogReader reader = Checks.parse(
                 () -> parts.subscriptions().open(options.from(), options.topic(), limit, follows, selected));
         configure.accept(reader);
-        new ClientStream<RecordBatch>(reader::next, () -> readDenial(options, topics), reader::close).passTo(answer);
+        new ClientStream<RecordBatch>(reader::next, () -> readDenial(options), reader::close).passTo(answer);
     }
 
-    private Optional<String> readDenial(ReadOptions options, TopicPatterns topics) {
+    private Optional<String> readDenial(ReadOptions options) {
         Rights rights = client.rights();
-        return rights.readDenial(options.topic()).or(() -> TopicRights.denialOfSome(rights, topics));
+        return rights.readDenial(options.topic()).or(() -> TopicRights.denialOfSome(rights, options.topics()));
     }
 
     void find(RecordId id, Answer<ReceivedRecord> answer) {

@@ -308,13 +308,13 @@ class HandledTest {
             for (String topic : List.of("cache.pages", "cache.images", "news", "other", "cache.*")) {
                 ops.broadcast(topic, topic.getBytes(UTF_8));
             }
-            assertThat(pages.read(ReadOptions.start(), TopicPatterns.of("cache.*", "news"))
+            assertThat(pages.read(ReadOptions.start().topics(TopicPatterns.of("cache.*", "news")))
                             .map(TestConsumers::text))
                     .containsExactly("cache.pages", "news");
             assertThat(ops.read(ReadOptions.start().topic("cache.*")).map(TestConsumers::text))
                     .containsExactly("cache.*");
             assertFails(
-                    () -> pages.read(ReadOptions.start(), TopicPatterns.of("orders.*", "news"))
+                    () -> pages.read(ReadOptions.start().topics(TopicPatterns.of("orders.*", "news")))
                             .count(),
                     ErrorCode.DENIED,
                     "for 'orders.*'");

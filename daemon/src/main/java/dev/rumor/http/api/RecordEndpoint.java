@@ -89,12 +89,12 @@ final class RecordEndpoint {
 
     private ApiResponse read(ApiRequest request, String from, long limit, boolean asEvents) {
         Encoder encoder = new Encoder(asEvents, KeyEndpoint.flag(request, "suffixes"), isEventSource(request));
-        ReadOptions options = new ReadOptions(from, request.parameter("topic"), limit);
+        ReadOptions options = new ReadOptions(from, request.parameter("topic"), topics(request), limit);
         Session session = sessions.of(request).withCursorSuffixes();
         Function<RecordBatch, Part> parts = KeyEndpoint.flag(request, "contact")
                 ? new ContactEvents(session).compose(encoder::part)
                 : encoder::part;
-        return ApiResponse.after(session.read(options, topics(request), asEvents), batches -> {
+        return ApiResponse.after(session.read(options, asEvents), batches -> {
             Runnable release = readers.tryAdd().orElseThrow(() -> {
                 batches.close();
                 return ReaderLimit.refusal();

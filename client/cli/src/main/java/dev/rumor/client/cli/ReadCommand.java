@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -56,19 +57,14 @@ public final class ReadCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        ReaderOptions.Request request = reader.toRequest(after, spec, stdio);
+        ReadOptions options = reader.toReadOptions(after, spec, stdio);
         try (RumorClient client = node.connect();
-                Stream<ReadEvent> events = read(client, request);
+                Stream<ReadEvent> events =
+                        reader.allowsSuffixes() ? client.readWithSuffixes(options) : client.read(options);
                 Progress progress = new Progress(stdio, "read", true)) {
             print(events.iterator(), progress);
         }
         return ExitCode.DONE.number();
-    }
-
-    private Stream<ReadEvent> read(RumorClient client, ReaderOptions.Request request) {
-        return reader.allowsSuffixes()
-                ? client.readWithSuffixes(request.options(), request.topics())
-                : client.read(request.options(), request.topics());
     }
 
     private void print(Iterator<ReadEvent> events, Progress progress) {

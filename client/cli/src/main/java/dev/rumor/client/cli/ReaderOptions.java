@@ -11,15 +11,12 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.TerminalText;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /// The options that `read` and `tail` share: which records to print, and in which format.
 final class ReaderOptions {
-
-    record Request(ReadOptions options, TopicPatterns topics) {}
 
     private final OptionSpec topics = CommandBuilder.repeatable(
             "--topic", "TOPIC", "Read only records of this topic. A * at the end matches any rest, as in 'cache.*'.");
@@ -47,17 +44,17 @@ final class ReaderOptions {
     }
 
     /// One topic that is no pattern is literal.
-    Request toRequest(String cursor, CommandSpec spec, Stdio stdio) {
+    ReadOptions toReadOptions(String cursor, CommandSpec spec, Stdio stdio) {
         List<String> all = CommandBuilder.values(topics);
         if (all.size() != 1 || all.get(0).matches("[^*]*\\*")) {
-            return new Request(new ReadOptions(cursor, Optional.empty(), limit), patterns(spec));
+            return ReadOptions.after(cursor).topics(patterns(spec)).limit(limit);
         }
         String only = all.get(0);
         if (only.contains("*")) {
             stdio.printError("warning: * is a wildcard only at the end of a topic, so --topic '" + only
                     + "' matches only this exact text");
         }
-        return new Request(new ReadOptions(cursor, Optional.of(only), limit), TopicPatterns.ALL);
+        return ReadOptions.after(cursor).topic(only).limit(limit);
     }
 
     TopicPatterns patterns(CommandSpec spec) {

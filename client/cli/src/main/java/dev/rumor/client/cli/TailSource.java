@@ -5,6 +5,7 @@ import static dev.rumor.client.internal.ClientAccess.ACCESS;
 
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -108,9 +109,9 @@ final class TailSource {
             throw new ParameterException(
                     spec.commandLine(), (isTemporary ? "--temporary" : "--expire") + " needs --consumer");
         }
-        ReaderOptions.Request request = reader.toRequest(from, spec, stdio);
-        return () -> new UnnamedConsumer(node.whenListening(() -> ACCESS.subscribe(
-                request.options(), request.topics(), origins, node.addresses(), node.options(), stdio::printError)));
+        ReadOptions options = reader.toReadOptions(from, spec, stdio);
+        return () -> new UnnamedConsumer(node.whenListening(
+                () -> ACCESS.subscribe(options, origins, node.addresses(), node.options(), stdio::printError)));
     }
 
     private Supplier<RecordConsumer> consumer(CommandSpec spec, OriginVerification origins, Consumer<String> log) {

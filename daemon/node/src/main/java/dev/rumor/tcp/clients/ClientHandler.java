@@ -15,7 +15,6 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
@@ -521,8 +520,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             Session reading = read.acceptsSuffixes() ? session.withCursorSuffixes() : session;
             open(
                     read.id(),
-                    reading.read(
-                            new ReadOptions(read.from(), read.topic(), read.limit()), read.topics(), read.follows()),
+                    reading.read(read.options(), read.follows()),
                     UnaryOperator.identity(),
                     batches -> batches.next(batch -> post(() -> sendRecords(read.id(), read.origins(), batch))));
         } else if (reads.peek() instanceof Request.Consume consume) {

@@ -12,6 +12,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.ReadOptions;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.consumers.ClientProcess;
@@ -214,10 +215,7 @@ public final class ClientCodec {
                                 origins))
                 : new Request.Read(
                         id,
-                        request.getAfter(),
-                        topic,
-                        ConsumerMapper.topics(request),
-                        limit,
+                        new ReadOptions(request.getAfter(), topic, ConsumerMapper.topics(request), limit),
                         request.getFollow(),
                         request.getCursorSuffixes(),
                         origins);

@@ -9,7 +9,7 @@ import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyScope;
-import dev.rumor.client.TopicPatterns;
+import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobReport;
@@ -80,20 +80,9 @@ public sealed interface Request {
 
     /// Return records.
     ///
-    /// @param from a cursor, `start` or `now`
-    /// @param topic if present, only records of this topic
-    /// @param limit the maximum number of records; [Long#MAX_VALUE] for no limit
     /// @param follows whether to continue with new records after the stored ones
     /// @param acceptsSuffixes see `CursorCodec`
-    record Read(
-            long id,
-            String from,
-            Optional<String> topic,
-            TopicPatterns topics,
-            long limit,
-            boolean follows,
-            boolean acceptsSuffixes,
-            TrustedOrigins origins)
+    record Read(long id, ReadOptions options, boolean follows, boolean acceptsSuffixes, TrustedOrigins origins)
             implements Request {}
 
     /// Return the records of a consumer.

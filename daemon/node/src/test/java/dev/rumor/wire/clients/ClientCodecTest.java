@@ -8,8 +8,8 @@ import dev.rumor.client.ClientSide;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.RolloutVerb;
@@ -155,18 +155,18 @@ class ClientCodecTest {
     void aReadCanHaveATopicAndALimit() throws MalformedException {
         assertThat(decode(ClientRequest.newBuilder().setId(ID).setRead(ReadRequest.getDefaultInstance())))
                 .isEqualTo(new Request.Read(
-                        ID, "", Optional.empty(), TopicPatterns.ALL, Long.MAX_VALUE, false, false, TrustedOrigins.ANY));
+                        ID, ReadOptions.after("").limit(Long.MAX_VALUE), false, false, TrustedOrigins.ANY));
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setTopic("").setLimit(3))))
                 .isEqualTo(new Request.Read(
-                        ID, "", Optional.of(""), TopicPatterns.ALL, 3, false, false, TrustedOrigins.ANY));
+                        ID, ReadOptions.after("").topic("").limit(3), false, false, TrustedOrigins.ANY));
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setLimit(-1))))
                 .as("larger than Long.MAX_VALUE")
                 .isEqualTo(new Request.Read(
-                        ID, "", Optional.empty(), TopicPatterns.ALL, Long.MAX_VALUE, false, false, TrustedOrigins.ANY));
+                        ID, ReadOptions.after("").limit(Long.MAX_VALUE), false, false, TrustedOrigins.ANY));
     }
 
     @Test
@@ -174,15 +174,8 @@ class ClientCodecTest {
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setAfter("now").setFollow(true))))
-                .isEqualTo(new Request.Read(
-                        ID,
-                        "now",
-                        Optional.empty(),
-                        TopicPatterns.ALL,
-                        Long.MAX_VALUE,
-                        true,
-                        false,
-                        TrustedOrigins.ANY));
+                .isEqualTo(
+                        new Request.Read(ID, ReadOptions.now().limit(Long.MAX_VALUE), true, false, TrustedOrigins.ANY));
     }
 
     @Test

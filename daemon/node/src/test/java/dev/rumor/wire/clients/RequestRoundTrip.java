@@ -193,13 +193,13 @@ public final class RequestRoundTrip {
 
     private static ReadRequest.Builder read(Request.Read read) {
         ReadRequest.Builder encoded = ReadRequest.newBuilder()
-                .setLimit(read.limit())
-                .addAllTopics(read.topics().patterns())
+                .setLimit(read.options().limit())
+                .addAllTopics(read.options().topics().patterns())
                 .addAllOrigins(read.origins().all())
-                .setAfter(read.from())
+                .setAfter(read.options().from())
                 .setCursorSuffixes(read.acceptsSuffixes())
                 .setFollow(read.follows());
-        read.topic().ifPresent(encoded::setTopic);
+        read.options().topic().ifPresent(encoded::setTopic);
         return encoded;
     }
 

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -100,7 +99,7 @@ final class RumorServers implements Servers {
     }
 
     private Reading prepareReader(boolean isFromStart) {
-        ReadOptions options = new ReadOptions(position(isFromStart), Optional.of(TOPIC), 0);
+        ReadOptions options = ReadOptions.after(position(isFromStart)).topic(TOPIC);
         return records -> {
             try (Subscription subscription = reading.subscribe(options)) {
                 for (int k = 0; k < records.count(); k++) {
