@@ -6,10 +6,8 @@ import dev.rumor.client.text.Utf8;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
-import org.jspecify.annotations.NullMarked;
 
 /// A value that was written to a key.
-@NullMarked
 public final class KeyValue extends WrappedResult<Contents.OfKeyValue> {
 
     KeyValue(Contents.OfKeyValue content) {

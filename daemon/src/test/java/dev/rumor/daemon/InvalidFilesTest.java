@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.api.FileProblem;
+import dev.rumor.client.Finding;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.node.Rumor;
@@ -84,8 +85,9 @@ class InvalidFilesTest {
     private static void awaitFinding(Rumor node, String text) {
         await().untilAsserted(() -> assertThat(node.doctor().findings())
                 .singleElement()
+                .returns("file", Finding::kind)
                 .asString()
-                .contains("kind=file", text)
+                .contains(text)
                 .doesNotContain("s3cret"));
     }
 

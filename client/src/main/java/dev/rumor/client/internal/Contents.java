@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The fields of the results that have no message of their own, or that a node must create without encoding them.
 /// The public classes describe the fields.
@@ -64,7 +65,7 @@ public final class Contents {
 
     public record OfKeyValue(
             String key,
-            byte[] value,
+            byte @Nullable [] value,
             RecordId id,
             Instant time,
             Optional<Instant> expires,

@@ -147,7 +147,10 @@ class HttpWatchesIT {
         assertThat(http.send(node, "POST", ACK + process, "").statusCode()).isEqualTo(404);
 
         answer(open("&" + process), "off", "");
-        assertThat(results(id, LONG)).containsExactly("handled", "handled");
+        assertThat(node.awaitHandling(id, LONG).join().consumers())
+                .singleElement()
+                .returns("handled", ConsumerResult::description)
+                .returns(2, ConsumerResult::processes);
     }
 
     @Test

@@ -220,7 +220,7 @@ final class RevertCommand extends ClientCommand {
                         .skipUnknown(skipUnknown);
             }
         } catch (IllegalArgumentException invalid) {
-            throw usageError(invalid.getMessage());
+            throw usageError(String.valueOf(invalid.getMessage()));
         }
         throw usageError(
                 key != null && skipUnknown
