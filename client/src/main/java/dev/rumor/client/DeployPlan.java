@@ -24,7 +24,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record DeployPlan(
         RolloutPlan rollout,
-
         Optional<Prune> prune,
         Duration deadline,
         boolean allowsUntested,

@@ -790,12 +790,10 @@ public final class RumorClient implements AutoCloseable {
 
     private RevertReport revert(
             Revert revert, String message, Wait wait, boolean isDryRun, Consumer<RevertProgress> progress) {
-
         Arguments.required(revert, "revert");
         Arguments.required(progress, "progress");
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setRevert(HistoryMessages.toProtobuf(revert, message, wait).setDryRun(isDryRun));
-
         CompletableFuture<ClientReply> answer = requests()
                 .follow(request, wait.within(), step -> progress.accept(new RevertProgress(step.getRevertProgress())));
         ClientReply reply = Connection.checkReply(await(answer), AnsweredCase.REVERT);

@@ -88,7 +88,6 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     /// @param next runs on the event loop
     private void prepare(
             Revert revert, Consumer<RevertProgress> steps, Answer<?> answer, Consumer<RevertPlanner.Planned> next) {
-
         int maxPayload = keys.parts().maxPayload();
         CompletableFuture<RevertPlanner.Planned> query = query(
                 revert.key(),
@@ -140,7 +139,6 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             Wait last,
             Consumer<RevertProgress> steps,
             Answer<RevertReport> answer) {
-
         Progress withoutMark() {
             return new Progress(planned, false, note, last, steps, answer);
         }

@@ -82,7 +82,6 @@ record RecordRequests(NodeRequests parts, Principal client) {
     /// @param configure is called on the event loop, before the reader returns a batch
     void read(
             ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
-
         Checks.allow(readDenial(options));
         whenStartIsKnown(options.from(), answer, () -> {
             if (parts.subscriptions().lacksNow(options.from())) {
@@ -94,7 +93,6 @@ record RecordRequests(NodeRequests parts, Principal client) {
 
     /// An application can subscribe before it starts the seed of its node, so this request must not need one.
     void subscribe(ReadOptions options, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
-
         whenStartIsKnown(options.from(), answer, () -> open(options, true, configure, answer));
     }
 
@@ -104,7 +102,6 @@ record RecordRequests(NodeRequests parts, Principal client) {
 
     private void open(
             ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
-
         long limit = options.limit() == 0 ? Long.MAX_VALUE : options.limit();
         Predicate<String> selected =
                 topic -> options.topics().matches(topic) && client.rights().mayRead(topic);
