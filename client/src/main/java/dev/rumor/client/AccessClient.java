@@ -296,8 +296,6 @@ public final class AccessClient {
     }
 
     private static List<AccessEntry> entries(List<Row> rows) {
-        return AccessList.entries(rows, Contents.OfAccessEntry::new).stream()
-                .map(AccessEntry::new)
-                .toList();
+        return Contents.OfAccessEntry.results(rows);
     }
 }

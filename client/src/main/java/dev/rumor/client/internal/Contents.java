@@ -23,8 +23,11 @@ import dev.rumor.client.RevertReport;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.security.AccessList;
+import dev.rumor.client.security.AccessStatement;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,8 +157,22 @@ public final class Contents {
             Optional<String> signer,
             Optional<Instant> time,
             Optional<Instant> expires) {
-        public AccessEntry result() {
-            return Wrapping.wrap(AccessEntry.class, this);
+        /// Sorted by name, and then by time.
+        public static List<AccessEntry> results(List<AccessList.Row> rows) {
+            return rows.stream()
+                    .map(OfAccessEntry::of)
+                    .sorted(Comparator.comparing(OfAccessEntry::name)
+                            .thenComparing(each -> each.time.orElse(Instant.MAX)))
+                    .map(each -> Wrapping.wrap(AccessEntry.class, each))
+                    .toList();
+        }
+
+        private static OfAccessEntry of(AccessList.Row row) {
+            boolean isGrant = row.statement().filter(each -> !each.isOfFile()).isPresent();
+            String source = isGrant ? AccessList.GRANT : AccessList.FILE;
+            Optional<Instant> expires = row.statement().flatMap(AccessStatement::expires);
+            return new OfAccessEntry(
+                    row.name(), row.id(), source, row.rights(), row.state(), row.signer(), row.time(), expires);
         }
     }
 

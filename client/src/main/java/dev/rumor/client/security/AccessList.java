@@ -3,7 +3,6 @@ package dev.rumor.client.security;
 import dev.rumor.proto.client.v2.AccessReply;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -64,12 +63,6 @@ public record AccessList(String cluster, List<String> clusterIds, String client,
             return statement.map(AccessStatement::time);
         }
 
-        private <T> T toEntry(EntryConstructor<T> entry) {
-            String source = statement.isEmpty() || statement.get().isOfFile() ? FILE : GRANT;
-            Optional<Instant> expires = statement.flatMap(AccessStatement::expires);
-            return entry.create(name, id(), source, rights, state, signer, time(), expires);
-        }
-
         /// An orphaned grant counts too, because a new signature makes it active.
         public boolean isCurrentToken() {
             return !is(REVOKED) && !is(EXPIRED) && !id().equals(CERTIFICATE);
@@ -78,28 +71,6 @@ public record AccessList(String cluster, List<String> clusterIds, String client,
         public boolean is(String state) {
             return this.state.equals(state);
         }
-    }
-
-    /// Creates the public form of a row.
-    public interface EntryConstructor<T> {
-        T create(
-                String name,
-                String id,
-                String source,
-                String rights,
-                String state,
-                Optional<String> signer,
-                Optional<Instant> time,
-                Optional<Instant> expires);
-    }
-
-    /// Sorted by name, and then by time.
-    public static <T> List<T> entries(List<Row> rows, EntryConstructor<T> entry) {
-        return rows.stream()
-                .sorted(Comparator.comparing(Row::name)
-                        .thenComparing(each -> each.time().orElse(Instant.MAX)))
-                .map(each -> each.toEntry(entry))
-                .toList();
     }
 
     /// @param after the last subject of the previous page

@@ -2,13 +2,12 @@ package dev.rumor.http.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.wire.Sha256;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
 
@@ -46,12 +45,8 @@ final class StaticPages {
         String openingTag = "<script type=\"importmap\">";
         int start = html.indexOf(openingTag) + openingTag.length();
         String content = html.substring(start, html.indexOf("</script>", start));
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(content.getBytes(UTF_8));
-            return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        byte[] digest = Sha256.newDigest().digest(content.getBytes(UTF_8));
+        return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
     }
 
     private static String resource(String name) {

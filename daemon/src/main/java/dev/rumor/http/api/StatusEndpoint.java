@@ -10,7 +10,6 @@ import dev.rumor.client.json.AccessJson;
 import dev.rumor.client.json.DiagnosisJson;
 import dev.rumor.client.json.DoctorJson;
 import dev.rumor.client.json.JsonFormat;
-import dev.rumor.client.security.AccessList;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
@@ -67,11 +66,7 @@ final class StatusEndpoint {
 
     ApiResponse tokens(ApiRequest request) {
         return ApiResponse.after(
-                sessions.of(request)
-                        .listAccess("")
-                        .thenApply(list -> AccessList.entries(list.rows(), Contents.OfAccessEntry::new).stream()
-                                .map(Contents.OfAccessEntry::result)
-                                .toList()),
+                sessions.of(request).listAccess("").thenApply(list -> Contents.OfAccessEntry.results(list.rows())),
                 entries -> JsonArrays.response(entries, AccessJson::entry));
     }
 

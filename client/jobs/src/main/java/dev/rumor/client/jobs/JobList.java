@@ -30,14 +30,10 @@ record JobList(SortedMap<String, Job> jobs, SortedMap<String, HandlerJob> handle
     /// The limit of the daemon.
     private static final int MAX_NAME_CHARACTERS = 120;
 
-    JobList(SortedMap<String, Job> jobs, SortedMap<String, String> errors) {
-        this(jobs, new TreeMap<>(), errors);
-    }
-
     /// @param running these jobs keep their directories if a new job names the same one
     /// @throws RumorException if the path cannot be read
     static JobList read(Path path, boolean runsHere, Set<String> running) {
-        JobList list = new JobList(new TreeMap<>(), new TreeMap<>());
+        JobList list = new JobList(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         Map<Path, String> directories = new HashMap<>();
         List<Path> files = new ArrayList<>(files(path));
         files.sort(Comparator.comparing(file -> !running.contains(name(file))));

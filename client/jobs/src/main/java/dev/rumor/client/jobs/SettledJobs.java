@@ -48,7 +48,7 @@ final class SettledJobs {
         Set<String> names = new TreeSet<>(accepted.names());
         names.addAll(read.names());
         Map<String, Candidate> unsettled = new HashMap<>();
-        JobList settled = new JobList(new TreeMap<>(), new TreeMap<>());
+        JobList settled = new JobList(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         for (String name : names) {
             Version version = Version.of(name, read);
             Candidate earlier = candidates.get(name);

@@ -1,5 +1,6 @@
 package dev.rumor.wire.records;
 
+import dev.rumor.client.wire.Sha256;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -8,7 +9,6 @@ import dev.rumor.wire.frame.MalformedException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 import java.util.zip.CRC32C;
@@ -31,7 +31,7 @@ public final class RunCodec {
     private static final int CHECKSUM_BYTES = 4;
 
     /// Creating an instance takes longer than hashing a small run.
-    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(RunCodec::sha256);
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(Sha256::newDigest);
 
     private RunCodec() {}
 
@@ -123,14 +123,6 @@ public final class RunCodec {
             header.putInt(lengths.applyAsInt(k));
         }
         return header.array();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform supports SHA-256", e);
-        }
     }
 
     // --- blocks
