@@ -62,9 +62,8 @@ final class HistoryMessages {
                 .setSkipUnknown(revert.skipsUnknown())
                 .setMessage(message);
         revert.time().ifPresent(time -> request.setTimeMs(time.toEpochMilli()));
-        return wait.isLocal()
-                ? request
-                : request.setWait(RecordMessages.toProtobuf(wait).getWait());
+        RecordMessages.encode(wait).ifPresent(request::setWait);
+        return request;
     }
 
     static RevertReport fromProtobuf(RevertReply reply, Wait wait) {
@@ -86,8 +85,7 @@ final class HistoryMessages {
 
     static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {
         PurgeRequest.Builder request = PurgeRequest.newBuilder().setKey(key).setMessage(message);
-        return wait.isLocal()
-                ? request
-                : request.setWait(RecordMessages.toProtobuf(wait).getWait());
+        RecordMessages.encode(wait).ifPresent(request::setWait);
+        return request;
     }
 }

@@ -1,13 +1,11 @@
 package dev.rumor.client;
 
-import com.google.protobuf.ByteString;
+import dev.rumor.client.internal.ChangeMessages;
 import dev.rumor.client.internal.Contents;
 import dev.rumor.client.wire.ScopeLimits;
-import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ScopeReport;
 import dev.rumor.proto.client.v2.WatchReply;
 import dev.rumor.proto.client.v2.WriteRequest;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,22 +19,9 @@ final class KeyMessages {
     private KeyMessages() {}
 
     static WriteRequest toProtobuf(List<KeyChange> changes, Wait wait) {
-        BroadcastRequest waiting = RecordMessages.toProtobuf(wait).build();
         WriteRequest.Builder request = WriteRequest.newBuilder();
-        if (waiting.hasWait()) {
-            request.setWait(waiting.getWait());
-        }
-        for (KeyChange change : changes) {
-            dev.rumor.proto.client.v2.KeyChange.Builder each = request.addChangesBuilder()
-                    .setKey(change.key())
-                    .setFlags(change.flags())
-                    .setTtlMs(change.ttl().toMillis())
-                    .setWhileUp(change.whileUp());
-            if (change.value() != null) {
-                each.setValue(ByteString.copyFrom(change.value()));
-            }
-            change.expected().ifPresent(each::setExpected);
-        }
+        changes.forEach(change -> request.addChanges(ChangeMessages.toProtobuf(change)));
+        RecordMessages.encode(wait).ifPresent(request::setWait);
         return request.build();
     }
 
@@ -49,16 +34,6 @@ final class KeyMessages {
                 .addAllIgnored(scope.ignored())
                 .addAllManifests(scope.manifests())
                 .build());
-    }
-
-    static KeyChange fromProtobuf(dev.rumor.proto.client.v2.KeyChange change) {
-        return new KeyChange(
-                change.getKey(),
-                change.hasValue() ? change.getValue().toByteArray() : null,
-                Duration.ofMillis(change.getTtlMs()),
-                change.getWhileUp(),
-                change.hasExpected() ? Optional.of(change.getExpected()) : Optional.empty(),
-                change.getFlags());
     }
 
     static KeyValue fromProtobuf(dev.rumor.proto.client.v2.KeyValue value, KeyAttributes attributes) {

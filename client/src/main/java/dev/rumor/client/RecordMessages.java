@@ -2,7 +2,6 @@ package dev.rumor.client;
 
 import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.client.v2.BroadcastReply;
-import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.Gap;
 import dev.rumor.proto.client.v2.ReadRecord;
 import dev.rumor.proto.client.v2.ReadReply;
@@ -21,17 +20,16 @@ final class RecordMessages {
 
     private RecordMessages() {}
 
-    /// Returns a request without records. Its field `wait` is absent if the broadcast does not wait for other
-    /// members.
-    static BroadcastRequest.Builder toProtobuf(Wait wait) {
-        BroadcastRequest.Builder request = BroadcastRequest.newBuilder();
-        if (!wait.isLocal()) {
-            request.getWaitBuilder()
-                    .setQuorum(toProtobuf(wait.quorum()))
-                    .setMembers(wait.members())
-                    .setWithinMs(Math.toIntExact(wait.within().toMillis()));
+    /// Empty for a local wait, which a request does not state.
+    static Optional<dev.rumor.proto.client.v2.Wait> encode(Wait wait) {
+        if (wait.isLocal()) {
+            return Optional.empty();
         }
-        return request;
+        return Optional.of(dev.rumor.proto.client.v2.Wait.newBuilder()
+                .setQuorum(toProtobuf(wait.quorum()))
+                .setMembers(wait.members())
+                .setWithinMs(Math.toIntExact(wait.within().toMillis()))
+                .build());
     }
 
     private static Quorum toProtobuf(Wait.Quorum quorum) {

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.ChangeMessages;
 import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.RolloutInfo;
@@ -200,7 +201,7 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
     /// The changes of the keys that the client may get. Each call copies the values.
     public List<KeyChange> changes() {
         return content.getPlan().getChangesList().stream()
-                .map(KeyMessages::fromProtobuf)
+                .map(ChangeMessages::fromProtobuf)
                 .toList();
     }
 

@@ -284,7 +284,8 @@ public final class RumorClient implements AutoCloseable {
         Arguments.required(topic, "topic");
         Arguments.required(wait, "wait");
         checkLimits(topic, payloads);
-        BroadcastRequest.Builder request = RecordMessages.toProtobuf(wait);
+        BroadcastRequest.Builder request = BroadcastRequest.newBuilder();
+        RecordMessages.encode(wait).ifPresent(request::setWait);
         for (byte[] each : payloads) {
             // The caller can reuse its array before the request is sent.
             request.addRecords(NewRecord.newBuilder().setTopic(topic).setPayload(ByteString.copyFrom(each)));

@@ -1,5 +1,7 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.ChangeMessages;
+import dev.rumor.client.internal.Contents;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.SchemaReply;
@@ -21,13 +23,19 @@ record SchemaClient(BiFunction<ClientRequest.Builder, Duration, ClientReply> exc
 
     SchemaReport set(SchemaRule rule, String message, Wait wait) {
         SchemaRequest.Builder request =
-                change(message, wait).setSet(SchemaMessages.toProtobuf(Arguments.required(rule, "rule")));
-        return SchemaMessages.report(send(request, wait.within().plus(CHECKING)), wait);
+                change(message, wait).setSet(ChangeMessages.toProtobuf(Arguments.required(rule, "rule")));
+        SchemaReply reply = send(request, wait.within().plus(CHECKING));
+        List<SchemaReport.Violation> violations = reply.getViolationsList().stream()
+                .map(SchemaReport.Violation::new)
+                .toList();
+        Acknowledgement written = RecordMessages.fromProtobuf(reply.getWritten(), wait);
+        return new SchemaReport(new Contents.OfSchemaReport(
+                written, reply.getChecked(), reply.getUnchecked(), reply.getInvalid(), violations));
     }
 
     List<SchemaRule> list() {
         SchemaReply reply = send(SchemaRequest.newBuilder().setList(true), Duration.ZERO);
-        return reply.getRulesList().stream().map(SchemaMessages::rule).toList();
+        return reply.getRulesList().stream().map(ChangeMessages::fromProtobuf).toList();
     }
 
     Optional<Acknowledgement> delete(String pattern, String message, Wait wait) {
@@ -38,8 +46,10 @@ record SchemaClient(BiFunction<ClientRequest.Builder, Duration, ClientReply> exc
                 : Optional.empty();
     }
 
-    private static SchemaRequest.Builder change(String message, Wait wait) {
-        return SchemaMessages.change(Arguments.required(message, "message"), Arguments.required(wait, "wait"));
+    static SchemaRequest.Builder change(String message, Wait wait) {
+        SchemaRequest.Builder request = SchemaRequest.newBuilder().setMessage(Arguments.required(message, "message"));
+        RecordMessages.encode(Arguments.required(wait, "wait")).ifPresent(request::setWait);
+        return request;
     }
 
     private SchemaReply send(SchemaRequest.Builder request, Duration extraTime) {

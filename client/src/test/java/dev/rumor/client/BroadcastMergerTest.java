@@ -110,7 +110,9 @@ class BroadcastMergerTest {
                                 broadcast("t", 1).addRecords(record("t", 1)),
                                 broadcast("t", 1).setStopAfterFailure(true),
                                 broadcast("t", 1).setHandledWithinMs(1),
-                                RecordMessages.toProtobuf(Wait.all(Duration.ofSeconds(1)))
+                                BroadcastRequest.newBuilder()
+                                        .setWait(RecordMessages.encode(Wait.all(Duration.ofSeconds(1)))
+                                                .orElseThrow())
                                         .addRecords(record("t", 1)))
                         .map(each -> ClientRequest.newBuilder().setBroadcast(each)),
                 Stream.of(ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance())));

@@ -12,6 +12,7 @@ import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.consumers.RestartRequest;
+import dev.rumor.client.internal.ChangeMessages;
 import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptRequest;
@@ -65,7 +66,9 @@ public final class ClientSide {
     }
 
     public static BroadcastRequest.Builder encode(Wait wait) {
-        return RecordMessages.toProtobuf(wait);
+        BroadcastRequest.Builder request = BroadcastRequest.newBuilder();
+        RecordMessages.encode(wait).ifPresent(request::setWait);
+        return request;
     }
 
     public static WriteRequest encode(List<KeyChange> changes, Wait wait) {
@@ -85,7 +88,7 @@ public final class ClientSide {
     }
 
     public static SchemaSpec encode(SchemaRule rule) {
-        return SchemaMessages.toProtobuf(rule);
+        return ChangeMessages.toProtobuf(rule);
     }
 
     public static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {
@@ -93,7 +96,7 @@ public final class ClientSide {
     }
 
     public static SchemaRequest.Builder schemaRequest(String message, Wait wait) {
-        return SchemaMessages.change(message, wait);
+        return SchemaClient.change(message, wait);
     }
 
     public static List<KeyUsage.Host> decode(UsageReply reply) {

@@ -24,8 +24,7 @@ class ProtobufMapperTest {
     void convertsWaits() {
         assertThat(RecordMessages.toProtobuf(Wait.local()).hasWait()).isFalse();
         for (Wait wait : List.of(Wait.members(3, SECOND), Wait.majority(SECOND), Wait.all(SECOND))) {
-            assertThat(ProtobufMapper.fromProtobuf(
-                            RecordMessages.toProtobuf(wait).getWait()))
+            assertThat(ProtobufMapper.fromProtobuf(RecordMessages.encode(wait).orElseThrow()))
                     .isEqualTo(wait);
         }
     }

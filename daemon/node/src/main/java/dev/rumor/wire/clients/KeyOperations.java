@@ -7,6 +7,7 @@ import dev.rumor.client.KeyUsage;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.ChangeMessages;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ForgetRequest;
@@ -17,7 +18,6 @@ import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.mapping.HistoryMapper;
 import dev.rumor.wire.mapping.ProtobufMapper;
-import dev.rumor.wire.mapping.SchemaMapper;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -67,9 +67,14 @@ final class KeyOperations {
             Size.LARGE,
             Effect.WRITE,
             request -> request.getSchema().hasSet(),
-            request -> change(request.getSchema(), schema -> SchemaMapper.rule(schema.getSet())),
+            request -> change(request.getSchema(), schema -> ChangeMessages.fromProtobuf(schema.getSet())),
             (caller, set) -> caller.session().schemas().set(set.subject(), caller.note(set.message()), set.waitFor()),
-            (reply, set, report) -> reply.setSchema(SchemaMapper.toProtobuf(report, set.waitFor())));
+            (reply, set, report) -> reply.getSchemaBuilder()
+                    .setWritten(ProtobufMapper.toProtobuf(report.acknowledgement(), set.waitFor()))
+                    .setChecked(report.checked())
+                    .setUnchecked(report.unchecked())
+                    .setInvalid(report.invalid())
+                    .addAllViolations(Wrapping.messages(report.violations())));
 
     static final ClientOperation<SchemaChange<String>, Optional<Acknowledgement>> DELETE_SCHEMA = new ClientOperation<>(
             "delete_schema",
@@ -95,7 +100,7 @@ final class KeyOperations {
             request -> checkList(request.getSchema()),
             (caller, _) -> caller.session().schemas().list(),
             (reply, _, rules) -> reply.getSchemaBuilder()
-                    .addAllRules(rules.stream().map(SchemaMapper::toProtobuf).toList()));
+                    .addAllRules(rules.stream().map(ChangeMessages::toProtobuf).toList()));
 
     /// [#SCHEMAS] takes the remaining requests about schemas, so it follows the others.
     static final List<ClientOperation<?, ?>> ALL = List.of(HISTORY, USAGE, FORGET, SET_SCHEMA, DELETE_SCHEMA, SCHEMAS);

@@ -11,6 +11,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.Wait;
+import dev.rumor.client.internal.ChangeMessages;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.Gap;
 import dev.rumor.proto.client.v2.ReadRecord;
@@ -19,7 +20,6 @@ import dev.rumor.proto.client.v2.ReceiptsReply;
 import dev.rumor.proto.client.v2.WatchReply;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 
 /// Decodes the requests about records and keys, and encodes the replies about them.
 public final class ProtobufMapper {
@@ -93,30 +93,12 @@ public final class ProtobufMapper {
 
     // --- Keys
 
-    public static dev.rumor.proto.client.v2.KeyChange toProtobuf(KeyChange change) {
-        dev.rumor.proto.client.v2.KeyChange.Builder message = dev.rumor.proto.client.v2.KeyChange.newBuilder()
-                .setKey(change.key())
-                .setTtlMs(change.ttl().toMillis())
-                .setWhileUp(change.whileUp());
-        if (change.value() != null) {
-            message.setValue(UnsafeByteOperations.unsafeWrap(change.value()));
-        }
-        change.expected().ifPresent(message::setExpected);
-        return message.build();
-    }
-
     /// @throws IllegalArgumentException if a value is out of range; the message is for users
     public static KeyChange fromProtobuf(dev.rumor.proto.client.v2.KeyChange change) {
         if (change.getTtlMs() < 0 || change.getTtlMs() > MAX_TTL.toMillis()) {
             throw new IllegalArgumentException("the lifetime of a value must be at most " + MAX_TTL.toDays() + " days");
         }
-        return new KeyChange(
-                change.getKey(),
-                change.hasValue() ? change.getValue().toByteArray() : null,
-                Duration.ofMillis(change.getTtlMs()),
-                change.getWhileUp(),
-                change.hasExpected() ? Optional.of(change.getExpected()) : Optional.empty(),
-                change.getFlags());
+        return ChangeMessages.fromProtobuf(change);
     }
 
     public static dev.rumor.proto.client.v2.KeyValue toProtobuf(KeyValue value) {

@@ -3,6 +3,7 @@ package dev.rumor.wire.rollouts;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
+import dev.rumor.client.internal.ChangeMessages;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.Labels;
@@ -18,7 +19,6 @@ import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
 import dev.rumor.state.rollout.RolloutProgress.Role;
 import dev.rumor.state.rollout.RolloutRequest;
-import dev.rumor.wire.mapping.ProtobufMapper;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,10 @@ public record RolloutEncoder(RolloutProgress rollout, List<KeyEntry> shown, Righ
                 .setStage(rollout.stage())
                 .setHasGates(rollout.hosts().stream().anyMatch(HostProgress::hasGates))
                 .addAllServices(rollout.services());
-        put(visiblePart(rollout.reason(), rollout.phase() != Phase.PAUSED), info::setReason, info::setReasonWithoutOutput);
+        put(
+                visiblePart(rollout.reason(), rollout.phase() != Phase.PAUSED),
+                info::setReason,
+                info::setReasonWithoutOutput);
         first.attributes().author().ifPresent(by -> info.setAuthor(by.name()).setAuthorVerified(by.isVerified()));
         if (rollout.endedMillis() != 0) {
             info.setEndedMs(rollout.endedMillis());
@@ -73,7 +76,7 @@ public record RolloutEncoder(RolloutProgress rollout, List<KeyEntry> shown, Righ
                         .map(each -> each.isVisible()
                                 ? KeyChange.set(each.key(), each.value())
                                 : KeyChange.delete(each.key()))
-                        .map(ProtobufMapper::toProtobuf)
+                        .map(ChangeMessages::toProtobuf)
                         .toList())
                 .addAllStages(IntStream.range(0, rollout.stages().size())
                         .mapToObj(index -> stage(index).toString())
@@ -113,7 +116,10 @@ public record RolloutEncoder(RolloutProgress rollout, List<KeyEntry> shown, Righ
                 .setState(Labels.label(host.phase()))
                 .setRole(Labels.label(hasStoppedJob ? Role.ABSENT : host.role()))
                 .setHasStoppedJob(hasStoppedJob);
-        put(visiblePart(host.reason(), host.phase() == HostPhase.FAILED), message::setReason, message::setReasonWithoutOutput);
+        put(
+                visiblePart(host.reason(), host.phase() == HostPhase.FAILED),
+                message::setReason,
+                message::setReasonWithoutOutput);
         return message.build();
     }
 
