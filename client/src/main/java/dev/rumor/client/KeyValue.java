@@ -43,7 +43,8 @@ public final class KeyValue extends WrappedResult<Contents.OfKeyValue> {
         return content.whileUp();
     }
 
-    /// The flags, and whether a rollout has staged the value.
+    /// The flags, and whether a rollout has staged the value. They take no part in [#equals]. They are empty in the
+    /// results of `history`, in the previous values of a deployment, and in the lost write of a conflict.
     public KeyAttributes attributes() {
         return content.attributes();
     }
@@ -66,7 +67,6 @@ public final class KeyValue extends WrappedResult<Contents.OfKeyValue> {
                 && content.time().equals(that.time())
                 && content.expires().equals(that.expires())
                 && content.whileUp() == that.whileUp()
-                && content.attributes().equals(that.attributes())
                 && Arrays.equals(content.value(), that.value());
     }
 

@@ -9,8 +9,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class OlderServices {
 
-    public static final String MORE_TAGS = "more than 128 tags, 2048 characters in a tag or 16384 in all tags";
-
     private static final int MAX_TAGS = 128;
     private static final int MAX_TAG = 2048;
     private static final int MAX_TOTAL = 16_384;

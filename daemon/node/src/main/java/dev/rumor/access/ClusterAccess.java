@@ -116,10 +116,11 @@ public final class ClusterAccess {
     public void start(boolean hadNoGrants) {
         if (isAlone() && !host.hasKeys().getAsBoolean()) {
             isSettled = false; // a cluster of its own has got seeds
-        } else if (!isAlone() && !hadFile && hadNoGrants) {
-            isSettled = true; // an upgraded member has missed no id
         }
-        isReady = isSettled || hadFile && host.hasKeys().getAsBoolean() || hasNothingToCopy();
+        // The first host of an upgrade finds no member to copy from. It is not settled: a host that comes later can
+        // have missed a secret, and must learn the ids of the cluster from the others.
+        boolean isUpgraded = !hadFile && hadNoGrants && !isAlone();
+        isReady = isSettled || isUpgraded || hadFile && host.hasKeys().getAsBoolean() || hasNothingToCopy();
         hasChanged = !hadFile;
         if (isReady && !isAlone() && security.clients().hasAdmin()) {
             security.beginReturn();

@@ -22,7 +22,7 @@ class ProtobufMapperTest {
 
     @Test
     void convertsWaits() {
-        assertThat(RecordMessages.toProtobuf(Wait.local()).hasWait()).isFalse();
+        assertThat(RecordMessages.encode(Wait.local())).isEmpty();
         for (Wait wait : List.of(Wait.members(3, SECOND), Wait.majority(SECOND), Wait.all(SECOND))) {
             assertThat(ProtobufMapper.fromProtobuf(RecordMessages.encode(wait).orElseThrow()))
                     .isEqualTo(wait);

@@ -99,7 +99,10 @@ class ClusterVersionTest {
         await().until(() ->
                 labels(registry, "rumor.cluster.version.blocker", "member").equals(List.of("durable")));
         try (RumorClient client = RumorClient.connect(other.address(), TestTimeout.LIMIT)) {
-            assertThat(client.versions()).isEqualTo(ClusterResults.versions(Version.TEXT, "0.7", List.of("durable")));
+            assertThat(client.versions())
+                    .returns(Version.TEXT, Versions::daemon)
+                    .returns("0.7", Versions::cluster)
+                    .returns(List.of("durable"), Versions::heldBackBy);
         }
         held.close();
         assertThat(nodeFile()).contains("format=7\n");

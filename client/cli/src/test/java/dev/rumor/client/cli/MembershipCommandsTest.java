@@ -95,6 +95,16 @@ class MembershipCommandsTest {
                 .isEqualTo(new Result(4, "", "rumor: no answer from " + daemon.address() + " within 2.2 s\n"));
     }
 
+    @Test
+    void aCommandDoesNotMovePastANodeThatIsTooOld() {
+        try (FakeDaemon old = FakeDaemon.start()
+                .on(AskedCase.VERSIONS, (request, to) -> to.reply(request, FakeDaemon.versions("0.7.0")))) {
+            Cli.Result result = Cli.run("leave", "--node", old.address() + "," + daemon.address());
+            assertThat(result.code()).isEqualTo(1);
+            assertThat(result.err()).contains("runs Rumor 0.7.0");
+        }
+    }
+
     // --- evict
 
     private void reportStatus(StatusReply.Builder status) {

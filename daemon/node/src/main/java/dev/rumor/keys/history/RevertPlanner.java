@@ -257,7 +257,10 @@ public final class RevertPlanner {
         RevertPlan.Step step = KeyResults.step(key.key(), current.map(HistoryPager::id), target.map(HistoryPager::id));
         Part part = partFor(key, target.map(each -> each.value().length()).orElse(0));
         part.changes().add(step.current().map(change::ifMatch).orElseGet(change::ifAbsent));
-        digest.update((step + "\n").getBytes(UTF_8));
+        // A client can plan at one member and revert at another, so this text is the same in all releases.
+        String line =
+                "Step[key=" + step.key() + ", current=" + step.current() + ", restored=" + step.restored() + "]\n";
+        digest.update(line.getBytes(UTF_8));
         deletions += target.isEmpty() ? 1 : 0;
         if (++changes <= RevertPlan.MAX_STEPS) {
             steps.add(step);

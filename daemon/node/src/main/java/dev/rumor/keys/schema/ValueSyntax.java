@@ -43,7 +43,7 @@ enum ValueSyntax {
         try {
             return Utf8.decodeFile(value);
         } catch (InvalidTextException e) {
-            throw InvalidValueException.at(e.line(), e.column(), "the text is not UTF-8");
+            throw InvalidValueException.at(e.line(), e.column(), "the text is not UTF-8; convert it");
         }
     }
 

@@ -27,11 +27,15 @@ public final class KeyWaiters {
             change.complete(true);
         }
 
+        private static boolean isSame(KeyValue one, KeyValue other) {
+            return one.equals(other) && one.attributes().equals(other.attributes());
+        }
+
         void wakeIfDifferent(ShownKeys before, ShownKeys after) {
             Iterator<KeyValue> old = entries(before);
             Iterator<KeyValue> current = entries(after);
             while (!change.isDone() && (old.hasNext() || current.hasNext())) {
-                if (old.hasNext() != current.hasNext() || !old.next().equals(current.next())) {
+                if (old.hasNext() != current.hasNext() || !isSame(old.next(), current.next())) {
                     wake();
                 }
             }

@@ -125,7 +125,7 @@ class RuleSetTest {
         }
         assertThat(check("json", "{")).isEqualTo("ok");
         assertThat(check("a.json", new byte[] {'"', (byte) 0xe4, '"'}))
-                .endsWith("column 2: the text is not UTF-8" + RuleSet.SYNTAX_ADVICE);
+                .endsWith("column 2: the text is not UTF-8; convert it" + RuleSet.SYNTAX_ADVICE);
     }
 
     @ParameterizedTest

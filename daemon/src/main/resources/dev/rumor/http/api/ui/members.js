@@ -82,7 +82,7 @@ const Evidence = ({ member }) => html`
     ${member.observers.length
       ? html`<${Listing} items=${member.observers} noun="observer" columns=${["Observer", "Contact", "Last heard", "Round trip"]}
           words=${each => [each.name, each.state]} row=${observerRow} />`
-      : html`<p class="empty">No observers. They need another reachable member .</p>`}
+      : html`<p class="empty">No observers. They need another reachable member.</p>`}
   <//>
   <${Card} id="member-changes" title="Recent changes">
     ${member.changes.length

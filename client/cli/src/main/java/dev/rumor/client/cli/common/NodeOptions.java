@@ -3,6 +3,7 @@ package dev.rumor.client.cli.common;
 import dev.rumor.client.Address;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.internal.ClientEnvironment;
@@ -116,8 +117,12 @@ public final class NodeOptions {
         for (Address each : addresses.subList(0, addresses.size() - 1)) {
             try {
                 return RumorClient.connect(each, options, identity);
-            } catch (RumorException unreachable) {
-                // Try the next node. Only the error of the last node is reported.
+            } catch (RumorException failed) {
+                // A command such as `leave` must not move to the next node only because this one is too old or too
+                // busy. Of the other errors, only that of the last node is reported.
+                if (failed.code() == ErrorCode.NEEDS_UPGRADE || failed.code() == ErrorCode.OVERLOADED) {
+                    throw failed;
+                }
             }
         }
         return RumorClient.connect(addresses.get(addresses.size() - 1), options, identity);
