@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,17 +18,12 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class CheckDefinition {
 
-    public enum Kind {
+    public enum Kind implements Labelled {
         HTTP,
         TCP,
         TTL,
         GRPC,
-        SCRIPT;
-
-        /// The name in JSON, for example `http`.
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SCRIPT
     }
 
     /// Never changed after the constructor of the definition has received it.

@@ -1,28 +1,20 @@
 package dev.rumor.client;
 
-import java.util.Locale;
+import dev.rumor.client.wire.Labels;
 import org.jspecify.annotations.NullMarked;
 
 /// The result of a health check, from the best to the worst.
 @NullMarked
-public enum CheckStatus {
+public enum CheckStatus implements Labelled {
     PASSING,
     WARNING,
     CRITICAL;
 
-    /// The name in JSON and in commands, for example `passing`.
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
     /// @throws IllegalArgumentException if the text is not a [#label]
     public static CheckStatus parse(String label) {
-        for (CheckStatus status : values()) {
-            if (status.label().equals(label)) {
-                return status;
-            }
-        }
-        throw new IllegalArgumentException("the status of a check must be passing, warning or critical");
+        return Labels.find(values(), label)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the status of a check must be passing, warning or critical"));
     }
 
     public CheckStatus worst(CheckStatus other) {

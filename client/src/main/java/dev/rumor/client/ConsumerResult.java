@@ -3,7 +3,6 @@ package dev.rumor.client;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.HandlingReply;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ConsumerResult extends WrappedResult<HandlingReply.Result> {
 
     /// Later releases can add states, so a `switch` needs a `default`.
-    public enum State {
+    public enum State implements Labelled {
         HANDLED(true),
         /// The consumer runs, and has not acknowledged the record yet.
         WAITING(false),
@@ -38,10 +37,6 @@ public final class ConsumerResult extends WrappedResult<HandlingReply.Result> {
         /// Whether waiting cannot change this state.
         public boolean isFinal() {
             return isFinal;
-        }
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

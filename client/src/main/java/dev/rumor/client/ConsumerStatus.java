@@ -6,7 +6,6 @@ import dev.rumor.proto.client.v2.ConsumersReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ConsumerStatus extends WrappedResult<ConsumersReply.Status> {
 
     /// Later releases can add states, so a `switch` needs a `default`.
-    public enum State {
+    public enum State implements Labelled {
         RUNNING,
         /// A record has waited for a minute.
         STUCK,
@@ -25,11 +24,7 @@ public final class ConsumerStatus extends WrappedResult<ConsumersReply.Status> {
         /// No program is connected.
         STOPPED,
         /// Its host has not answered.
-        UNKNOWN;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNKNOWN
     }
 
     public static final class LastFailure extends WrappedResult<ConsumersReply.LastFailure> {

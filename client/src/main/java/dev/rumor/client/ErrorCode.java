@@ -1,12 +1,11 @@
 package dev.rumor.client;
 
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// Why a request has failed. The Java API, the client protocol and HTTP report the same code for the same cause.
 /// Later releases can add codes, so a `switch` needs a `default`.
 @NullMarked
-public enum ErrorCode {
+public enum ErrorCode implements Labelled {
     /// The request is malformed, or a value is out of range.
     INVALID(false),
     /// A value, a payload or the whole request is larger than the node allows.
@@ -42,10 +41,5 @@ public enum ErrorCode {
     /// Whether the request had no effect, and can succeed unchanged later or on another node.
     public boolean isRetrySafe() {
         return isRetrySafe;
-    }
-
-    /// The name in JSON and in the client protocol, for example `not_ready`.
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

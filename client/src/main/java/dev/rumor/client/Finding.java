@@ -4,7 +4,6 @@ import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.DoctorReply;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// One problem of a cluster, see [RumorClient#doctor].
@@ -60,16 +59,11 @@ public final class Finding extends WrappedResult<DoctorReply.Finding> {
     }
 
     /// In ascending order. An unknown state can hide a critical one, so it ranks above a warning.
-    public enum Severity {
+    public enum Severity implements Labelled {
         /// Only the status of a report without findings.
         OK,
         WARNING,
         UNKNOWN,
-        CRITICAL;
-
-        /// The name in commands and in JSON.
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        CRITICAL
     }
 }

@@ -66,10 +66,6 @@ public final class KeyAttributes {
         return isMarked == isLate ? this : new KeyAttributes(flags, rollout, isRevert, isMarked);
     }
 
-    public boolean isEmpty() {
-        return equals(NONE);
-    }
-
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof KeyAttributes that

@@ -6,7 +6,6 @@ import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.UsageReply;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,7 +62,7 @@ public final class KeyUsage extends WrappedResult<Contents.OfKeyUsage> {
     }
 
     /// Only [#COMPLETE] proves that a member has no further clients.
-    public enum HostState {
+    public enum HostState implements Labelled {
         COMPLETE(""),
         INCOMPLETE("the member has not noted all reads of the last 30 days"),
         SILENT("the member has not answered"),
@@ -78,10 +77,6 @@ public final class KeyUsage extends WrappedResult<Contents.OfKeyUsage> {
         /// Why clients can be missing; empty for [#COMPLETE].
         public String reason() {
             return reason;
-        }
-
-        public String label() {
-            return labelOf(this);
         }
     }
 
@@ -130,7 +125,7 @@ public final class KeyUsage extends WrappedResult<Contents.OfKeyUsage> {
         }
     }
 
-    public enum Kind {
+    public enum Kind implements Labelled {
         /// A read within 30 days, or a watcher that has ended.
         READ,
         /// Repeated reads, the last one within ten minutes.
@@ -138,24 +133,16 @@ public final class KeyUsage extends WrappedResult<Contents.OfKeyUsage> {
         /// An open watcher or blocked query.
         WATCH,
         /// An open watcher with a command.
-        COMMAND;
-
-        public String label() {
-            return labelOf(this);
-        }
+        COMMAND
     }
 
     /// Compares the values of a client with those that its member shows now.
-    public enum Received {
+    public enum Received implements Labelled {
         CURRENT,
         /// The client has the current values, and a rollout has staged at least one of them.
         STAGED,
         OUTDATED,
-        UNKNOWN;
-
-        public String label() {
-            return labelOf(this);
-        }
+        UNKNOWN
     }
 
     /// The command of a watcher.
@@ -190,17 +177,9 @@ public final class KeyUsage extends WrappedResult<Contents.OfKeyUsage> {
         }
     }
 
-    public enum CommandState {
+    public enum CommandState implements Labelled {
         APPLIED,
         PENDING,
-        FAILED;
-
-        public String label() {
-            return labelOf(this);
-        }
-    }
-
-    private static String labelOf(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+        FAILED
     }
 }

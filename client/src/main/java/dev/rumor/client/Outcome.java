@@ -1,8 +1,7 @@
 package dev.rumor.client;
 
+import dev.rumor.client.wire.Labels;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The result that a [RecordConsumer] reports for a record.
@@ -19,7 +18,7 @@ public record Outcome(Kind kind, String text) {
 
     public static final Outcome HANDLED = new Outcome(Kind.HANDLED, "");
 
-    public enum Kind {
+    public enum Kind implements Labelled {
         HANDLED,
         /// The consumer has given up, and continues with the next record.
         FAILED,
@@ -28,15 +27,9 @@ public record Outcome(Kind kind, String text) {
         /// An attempt has failed. The record remains unacknowledged.
         RETRYING;
 
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
         /// @throws IllegalArgumentException with a sentence for the user
         public static Kind parse(String label) {
-            return Stream.of(values())
-                    .filter(each -> each.label().equals(label))
-                    .findAny()
+            return Labels.find(values(), label)
                     .orElseThrow(() ->
                             new IllegalArgumentException("the outcome must be handled, failed, skipped or retrying"));
         }

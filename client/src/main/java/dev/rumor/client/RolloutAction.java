@@ -3,7 +3,6 @@ package dev.rumor.client;
 import dev.rumor.client.internal.WrappedResult;
 import dev.rumor.proto.client.v2.RolloutInfo;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -12,17 +11,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RolloutAction extends WrappedResult<RolloutInfo.Action> {
 
-    public enum Kind {
+    public enum Kind implements Labelled {
         APPROVE,
         PROMOTE,
         ABORT,
         RESUME,
-        UNDO;
-
-        /// The name in JSON and in the client protocol.
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNDO
     }
 
     private final Kind kind;

@@ -7,7 +7,6 @@ import dev.rumor.proto.client.v2.RolloutInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RolloutReport extends WrappedResult<RolloutInfo> {
 
-    public enum State {
+    public enum State implements Labelled {
         RUNNING,
         /// A selected member is silent, or the advancing member is away. Healthy members keep the staged values.
         PAUSED,
@@ -33,14 +32,9 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
         public boolean hasEnded() {
             return this != RUNNING && this != PAUSED;
         }
-
-        /// The name in JSON and in the client protocol.
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
     }
 
-    public enum HostState {
+    public enum HostState implements Labelled {
         /// The stage of the member has not begun.
         WAITING,
         /// The stage has begun, and the member has not reported a result.
@@ -49,16 +43,11 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
         /// The member has returned to the stable values.
         FAILED,
         /// The report of the member is overdue.
-        SILENT;
-
-        /// The name in JSON and in the client protocol.
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SILENT
     }
 
     /// The evidence for the new value of one key.
-    public enum Coverage {
+    public enum Coverage implements Labelled {
         /// A program has received the value, and a gate has passed afterwards.
         TESTED,
         /// The key has users, and none has tested the value.
@@ -66,12 +55,7 @@ public final class RolloutReport extends WrappedResult<RolloutInfo> {
         UNUSED,
         /// No user is known, but some members could not say whether they use the key.
         UNKNOWN,
-        UNCHANGED;
-
-        /// The name in JSON and in the client protocol.
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNCHANGED
     }
 
     /// Why a rollout lists a host.

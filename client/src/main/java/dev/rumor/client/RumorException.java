@@ -57,11 +57,6 @@ public final class RumorException extends RuntimeException {
         return new RumorException(kind, code, message, recordIndex, temporary, null);
     }
 
-    /// @param message contains the current value
-    public static RumorException conditionFailed(String message) {
-        return of(ErrorCode.CONDITION_FAILED, message);
-    }
-
     /// @param code [ErrorCode#UNREACHABLE] only if no request was sent
     static RumorException unreachable(ErrorCode code, String message, Throwable cause) {
         return new RumorException(Kind.UNREACHABLE, code, message, 0, true, cause);

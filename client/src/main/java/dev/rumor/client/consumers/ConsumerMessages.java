@@ -8,6 +8,7 @@ import dev.rumor.client.JobStatus;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.internal.Wrapping;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptReply;
 import dev.rumor.proto.client.v2.AttemptRequest;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Encodes the requests about consumers, and decodes their replies.
@@ -89,7 +89,7 @@ public final class ConsumerMessages {
 
     public static Attempt.Answer fromProtobuf(AttemptReply reply) {
         return new Attempt.Answer(
-                parse(reply.getState(), Attempt.State.UNKNOWN),
+                Labels.parse(reply.getState(), Attempt.State.UNKNOWN),
                 reply.getNumber(),
                 reply.getReason(),
                 Duration.ofMillis(reply.getAgeMs()));
@@ -120,17 +120,10 @@ public final class ConsumerMessages {
     }
 
     public static ConsumerStatus.State state(String label) {
-        return parse(label, ConsumerStatus.State.UNKNOWN);
+        return Labels.parse(label, ConsumerStatus.State.UNKNOWN);
     }
 
     public static ConsumerResult.State resultState(String label) {
-        return parse(label, ConsumerResult.State.UNKNOWN);
-    }
-
-    private static <E extends Enum<E>> E parse(String label, E unknown) {
-        return Stream.of(unknown.getDeclaringClass().getEnumConstants())
-                .filter(each -> each.name().equalsIgnoreCase(label))
-                .findAny()
-                .orElse(unknown);
+        return Labels.parse(label, ConsumerResult.State.UNKNOWN);
     }
 }

@@ -1,9 +1,9 @@
 package dev.rumor.client.consumers;
 
+import dev.rumor.client.Labelled;
 import dev.rumor.client.RecordId;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,18 +49,14 @@ public record JobReport(
     public record Activity(Kind kind, String text) {
         public static final Activity IDLE = new Activity(Kind.IDLE, "");
 
-        public enum Kind {
+        public enum Kind implements Labelled {
             IDLE,
             /// A job without turns runs `reload` or `confirm`.
             RELOADING,
             /// The job waits for its turn.
             WAITING,
             /// The job uses its turn, or needs none.
-            RESTARTING;
-
-            public String label() {
-                return name().toLowerCase(Locale.ROOT);
-            }
+            RESTARTING
         }
 
         /// Whether the health checks of the program may fail.

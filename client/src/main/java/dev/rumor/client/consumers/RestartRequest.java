@@ -1,7 +1,7 @@
 package dev.rumor.client.consumers;
 
+import dev.rumor.client.Labelled;
 import java.time.Duration;
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// The current step of a job that restarts its program in turns. A request has the whole state of the job, so a daemon
@@ -22,7 +22,7 @@ public record RestartRequest(
 
     private static final int MAX_CHANGE_CHARACTERS = 256;
 
-    public enum Step {
+    public enum Step implements Labelled {
         /// The job waits for its turn, and then for the end of the draining.
         WAIT,
         /// Its commands run.
@@ -32,11 +32,7 @@ public record RestartRequest(
         /// The change has failed, so the job keeps its turn. The instance returns to discovery.
         FAILED,
         /// The instance returns to discovery, and the turn ends when the instance is healthy.
-        DONE;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        DONE
     }
 
     /// @param isReady whether the job can take its next step

@@ -1,6 +1,7 @@
 package dev.rumor.client.wire;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -15,21 +16,18 @@ public final class Labels {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
+    public static <T extends Enum<T>> Optional<T> find(T[] values, String label) {
+        return Stream.of(values).filter(each -> label(each).equals(label)).findAny();
+    }
+
     public static <T extends Enum<T>> T parseInRollout(T[] values, String label, String field) {
-        for (T each : values) {
-            if (label(each).equals(label)) {
-                return each;
-            }
-        }
-        throw new IllegalArgumentException("in a rollout, the " + field + " must be one of "
-                + Stream.of(values).map(Labels::label).collect(Collectors.joining(", ")));
+        return find(values, label)
+                .orElseThrow(() -> new IllegalArgumentException("in a rollout, the " + field + " must be one of "
+                        + Stream.of(values).map(Labels::label).collect(Collectors.joining(", "))));
     }
 
     /// @param unknown stands for the labels of later releases
     public static <T extends Enum<T>> T parse(String label, T unknown) {
-        return Stream.of(unknown.getDeclaringClass().getEnumConstants())
-                .filter(each -> each.name().equalsIgnoreCase(label))
-                .findFirst()
-                .orElse(unknown);
+        return find(unknown.getDeclaringClass().getEnumConstants(), label).orElse(unknown);
     }
 }

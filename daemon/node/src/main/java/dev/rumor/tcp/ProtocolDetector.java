@@ -11,7 +11,6 @@ import dev.rumor.tcp.channel.AuthenticationHandler;
 import dev.rumor.tcp.channel.Channels;
 import dev.rumor.tcp.channel.HandshakeThread;
 import dev.rumor.tcp.clients.ClientConnections;
-import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.peers.PeerCodec;
 import io.netty.buffer.ByteBuf;
@@ -128,7 +127,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         Channels.closeWithMessage(
                 channel,
                 preface.equals(Framing.CLIENT_PREFACE)
-                        ? ClientConnections.failure(Reply.Failed.Code.INVALID, ErrorCode.DENIED, NEEDS_TOKEN)
+                        ? ClientConnections.failure(ErrorCode.DENIED, NEEDS_TOKEN)
                         : Unpooled.wrappedBuffer(PeerCodec.encode(new Message.Refusal(
                                 Message.Refusal.Reason.WRONG_PROTOCOL, NEEDS_SECRET, UNKNOWN_NAME))));
     }

@@ -130,7 +130,7 @@ public final class SimulatedHost implements Endpoint {
         isPoweredOff = false;
         this.seeds = seeds;
         process = new SimulatedProcess(this, simulation, core, disk, random);
-        simulation.observers().processStarted(this);
+        simulation.tell(observer -> observer.processStarted(this));
         process.start(disk.start(wallMillis()), seeds);
     }
 
@@ -185,13 +185,13 @@ public final class SimulatedHost implements Endpoint {
         if (isEphemeral) {
             disk = new SimulatedDisk(simulation.options().disks().keepsHistory());
         }
-        simulation.observers().processEnded(this, reason);
+        simulation.tell(observer -> observer.processEnded(this, reason));
     }
 
     // --- faults
 
     private void reportFault(String description) {
-        simulation.observers().faultInjected(description);
+        simulation.reportFault(description);
     }
 
     /// Kills the process. The operating system closes its connections.
@@ -297,7 +297,7 @@ public final class SimulatedHost implements Endpoint {
     public void corruptDisk(Run run) {
         reportFault("disk of " + this + " corrupted: " + run);
         disk.corrupt(run);
-        simulation.observers().diskCorrupted(this, run);
+        simulation.tell(observer -> observer.diskCorrupted(this, run));
     }
 
     /// Changes the duration of a disk sync.
@@ -368,7 +368,7 @@ public final class SimulatedHost implements Endpoint {
             return NO_REQUEST;
         }
         long request = simulation.nextRequest();
-        simulation.observers().broadcastRequested(this, request, draft.count());
+        simulation.tell(observer -> observer.broadcastRequested(this, request, draft.count()));
         handle(new Event.BroadcastRequested(request, draft, quorum, wallMillis()));
         return request;
     }
@@ -625,17 +625,17 @@ public final class SimulatedHost implements Endpoint {
 
     @Override
     public void reportSent(Endpoint to, Message message, int bytes) {
-        simulation.observers().messageSent(this, (SimulatedHost) to, message, bytes);
+        simulation.tell(observer -> observer.messageSent(this, (SimulatedHost) to, message, bytes));
     }
 
     @Override
     public void reportReceived(Endpoint from, Message message, int bytes) {
-        simulation.observers().messageReceived((SimulatedHost) from, this, message, bytes);
+        simulation.tell(observer -> observer.messageReceived((SimulatedHost) from, this, message, bytes));
     }
 
     @Override
     public void reportArrived(Endpoint from, long delayNanos, boolean canAnswer) {
-        simulation.observers().messageArrived((SimulatedHost) from, this, delayNanos, canAnswer);
+        simulation.tell(observer -> observer.messageArrived((SimulatedHost) from, this, delayNanos, canAnswer));
     }
 
     @Override

@@ -42,8 +42,7 @@ final class SimulatedKeyStorage {
         this.host = host;
         this.process = process;
         this.store = host.disk().keyStore();
-        this.keys = new StoredKeys(
-                store, true, options.history(), text -> simulation.observers().faultInjected(host + ": " + text));
+        this.keys = new StoredKeys(store, true, options.history(), text -> simulation.reportFault(host + ": " + text));
         this.results = results;
         // A generator of its own leaves the random numbers of the other components unchanged.
         this.random = new SplittableRandom(Objects.hash(simulation.options().seed(), host.number(), simulation.now()));
@@ -74,7 +73,7 @@ final class SimulatedKeyStorage {
     void add(Commit commit) {
         commits.add(commit);
         isBusy = true;
-        simulation.observers().commitBegan(host);
+        simulation.tell(observer -> observer.commitBegan(host));
         afterSync(() -> {
             Commit.Result result = commit(commits.remove());
             afterSync(() -> {
@@ -92,7 +91,7 @@ final class SimulatedKeyStorage {
     private Commit.Result commit(Commit commit) {
         Commit.Result result = keys.commit(commit);
         if (result.isDurable()) {
-            simulation.observers().mapSaved(host, commit.state().map());
+            simulation.tell(observer -> observer.mapSaved(host, commit.state().map()));
         }
         return result;
     }

@@ -121,7 +121,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
             replica.eventOccurred(event);
         }
         List<Effect> effects = core.handle(event, now());
-        simulation.observers().eventHandled(host, event, effects);
+        simulation.tell(observer -> observer.eventHandled(host, event, effects));
         for (int k = 0; k < effects.size(); k++) {
             perform(effects.get(k));
             if (replica != null) {
@@ -204,7 +204,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
 
     private void appendOwn(Effect.AppendOwn own) {
         Run run = simulation.encoder().encode(own);
-        simulation.observers().recordsEncoded(host, run);
+        simulation.tell(observer -> observer.recordsEncoded(host, run));
         store.write(new Effect.Append(run));
     }
 
@@ -405,7 +405,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         }
         ArrayDeque<Event> pause = new ArrayDeque<>();
         delayedEvents = pause;
-        simulation.observers().processPaused(host);
+        simulation.tell(observer -> observer.processPaused(host));
         queue.scheduleAfter(nanos, () -> {
             if (delayedEvents == pause && !hasEnded) {
                 resume();
@@ -417,7 +417,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         if (delayedEvents != null) {
             ArrayDeque<Event> events = delayedEvents;
             delayedEvents = null;
-            simulation.observers().processResumed(host);
+            simulation.tell(observer -> observer.processResumed(host));
             events.forEach(this::handle);
             delayedReads.forEach(store::read);
             delayedReads.clear();

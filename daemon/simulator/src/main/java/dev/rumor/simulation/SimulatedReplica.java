@@ -142,7 +142,7 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
     }
 
     private long addForClient(StateRecord record, Quorum quorum) {
-        simulation.observers().keysWritten(host, simulation.lastRequest() + 1, record);
+        simulation.tell(observer -> observer.keysWritten(host, simulation.lastRequest() + 1, record));
         return add(record, quorum);
     }
 
@@ -161,7 +161,7 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
         Write next = unwritten.poll();
         if (next != null && !process.hasEnded()) {
             unanswered.put(next.request(), next.record());
-            simulation.observers().broadcastRequested(host, next.request(), 1);
+            simulation.tell(observer -> observer.broadcastRequested(host, next.request(), 1));
             Run.Draft draft = new Run.Draft(
                     List.of(next.record().encode()), ClusterVersion.LOWEST, replica.freesSpace(next.record()));
             process.handle(new Event.BroadcastRequested(next.request(), draft, next.quorum(), wallMillis()));
@@ -211,29 +211,27 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
             case ReplicaEffect.Changed(List<StateEvent> events) -> changed(events);
             case ReplicaEffect.Save(Commit commit) -> storage.add(commit);
             case ReplicaEffect.Trim(Effect.Trim trim) -> process.store().write(trim);
-            case ReplicaEffect.Warn warn -> simulation.observers().faultInjected(host + ": " + warn.text());
+            case ReplicaEffect.Warn warn -> simulation.reportFault(host + ": " + warn.text());
             case ReplicaEffect.LateWrite(var id, String key) ->
-                simulation
-                        .observers()
-                        .faultInjected(host + ": the write " + id + " may have restored the deleted key '" + key + "'");
+                simulation.reportFault(host + ": the write " + id + " may have restored the deleted key '" + key + "'");
             case ReplicaEffect.Cleared _, ReplicaEffect.Applied _ -> {}
         }
     }
 
     private void changed(List<StateEvent> events) {
         if (!events.isEmpty()) {
-            simulation.observers().keysChanged(host, events);
+            simulation.tell(observer -> observer.keysChanged(host, events));
         }
         if (staged != replica.rollouts().staged()) {
             staged = replica.rollouts().staged();
-            simulation.observers().stagedChanged(host, staged);
+            simulation.tell(observer -> observer.stagedChanged(host, staged));
         }
     }
 
     private void setAlarm() {
         if (wasReady != replica.isReady()) {
             wasReady = !wasReady;
-            simulation.observers().readinessChanged(host, wasReady);
+            simulation.tell(observer -> observer.readinessChanged(host, wasReady));
         }
         long next = replica.alarm();
         if (next < alarm) {

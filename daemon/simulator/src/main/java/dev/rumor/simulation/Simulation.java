@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /// A cluster in virtual time. This class has a method for each fault of the network, and [SimulatedHost] has one
 /// for each fault of a host.
@@ -55,7 +57,7 @@ public final class Simulation {
     private final EventQueue queue = new EventQueue();
     private final SplittableRandom random;
     private final SimulatedNetwork network;
-    private final Observers observers = new Observers();
+    private final List<SimulationObserver> observers = new CopyOnWriteArrayList<>();
     private final RecordEncoder encoder = new RecordEncoder();
     private final Exemptions exemptions = new Exemptions();
     private final List<SimulatedHost> hosts = new ArrayList<>();
@@ -137,7 +139,7 @@ public final class Simulation {
                 .map(host ->
                         encoder.encode(new Effect.AppendOwn(host.disk().origin(), Position.START, 1, clock, drafts)))
                 .toList();
-        runs.forEach(observers::storedBeforeStart);
+        runs.forEach(run -> tell(observer -> observer.storedBeforeStart(run)));
         hosts.forEach(host -> runs.forEach(run -> host.disk().prepare(new Effect.Append(run))));
     }
 
@@ -244,7 +246,7 @@ public final class Simulation {
 
     /// @param description text for the observers
     public void partition(Partition partition, String description) {
-        observers.faultInjected(description);
+        reportFault(description);
         this.partition = partition;
         Partition effective = withoutCutOffZones(withoutCutOffHosts(partition));
         network.setPartition(effective);
@@ -288,55 +290,55 @@ public final class Simulation {
 
     /// Blocks all messages between two hosts. A change of the partition does not end this.
     public void breakLink(SimulatedHost one, SimulatedHost other) {
-        observers.faultInjected("link between " + one + " and " + other + " broken");
+        reportFault("link between " + one + " and " + other + " broken");
         network.setLoss(one, List.of(other), 1);
     }
 
     /// Loses a share of the messages in one direction; 1 blocks the direction.
     public void loseMessages(SimulatedHost from, SimulatedHost to, double share) {
-        observers.faultInjected(Math.round(100 * share) + " % of the messages from " + from + " to " + to + " lost");
+        reportFault(Math.round(100 * share) + " % of the messages from " + from + " to " + to + " lost");
         network.setLoss(from, to, share);
     }
 
     /// Loses a share of the messages that this host sends or receives. This replaces the faults of its links.
     public void loseMessages(SimulatedHost host, double share) {
-        observers.faultInjected(Math.round(100 * share) + " % of the messages from and to " + host + " lost");
+        reportFault(Math.round(100 * share) + " % of the messages from and to " + host + " lost");
         network.setLoss(host, hosts, share);
     }
 
     /// Repairs the links that lose some messages. Broken links remain broken.
     public void endPartialLoss() {
-        observers.faultInjected("lossy links repaired");
+        reportFault("lossy links repaired");
         network.endPartialLoss();
     }
 
     /// The host can open connections, but accepts no new ones, as behind NAT.
     public void allowOnlyDialling(SimulatedHost host) {
-        observers.faultInjected(host + " can only dial out");
+        reportFault(host + " can only dial out");
         network.allowOnlyDialling(host);
     }
 
     /// Ends the faults of [#breakLink], [#loseMessages] and [#allowOnlyDialling].
     public void repairLinks() {
-        observers.faultInjected("links repaired");
+        reportFault("links repaired");
         network.repairLinks();
     }
 
     public void changeNetwork(NetworkConditions conditions) {
-        observers.faultInjected("network " + conditions);
+        reportFault("network " + conditions);
         network.setConditions(conditions);
     }
 
     /// Delays all messages in one direction for some time.
     public void stall(SimulatedHost from, SimulatedHost to, Duration time) {
-        observers.faultInjected("messages from " + from + " to " + to + " stalled for " + time.toMillis() + " ms");
+        reportFault("messages from " + from + " to " + to + " stalled for " + time.toMillis() + " ms");
         network.stall(from, to, time.toNanos());
     }
 
     /// Limits the bandwidth in one direction; 0 removes the limit.
     public void limitBandwidth(SimulatedHost from, SimulatedHost to, long bytesPerSecond) {
         String limit = bytesPerSecond == 0 ? "unlimited" : "limited to " + bytesPerSecond + " bytes per second";
-        observers.faultInjected("bandwidth from " + from + " to " + to + " " + limit);
+        reportFault("bandwidth from " + from + " to " + to + " " + limit);
         network.limitBandwidth(from, to, bytesPerSecond);
     }
 
@@ -354,8 +356,13 @@ public final class Simulation {
         return random;
     }
 
-    Observers observers() {
-        return observers;
+    /// Calls the observers in the order in which they were added.
+    void tell(Consumer<SimulationObserver> call) {
+        observers.forEach(call);
+    }
+
+    void reportFault(String description) {
+        tell(observer -> observer.faultInjected(description));
     }
 
     public Exemptions exemptions() {

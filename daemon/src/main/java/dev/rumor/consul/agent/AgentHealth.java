@@ -1,6 +1,7 @@
 package dev.rumor.consul.agent;
 
 import dev.rumor.client.CheckState;
+import dev.rumor.client.Labelled;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consul.catalog.CatalogShapes;
@@ -14,7 +15,6 @@ import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class AgentHealth {
 
     /// From the best to the worst.
-    private enum Level {
+    private enum Level implements Labelled {
         PASSING(200),
         WARNING(429),
         CRITICAL(503),
@@ -42,10 +42,6 @@ public final class AgentHealth {
 
         static Level worst(Stream<Level> levels) {
             return levels.max(Comparator.naturalOrder()).orElse(PASSING);
-        }
-
-        String label() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -31,7 +31,6 @@ final class DashboardStream {
 
     private final Sessions sessions;
     private final Spreads tracker;
-    private final Metrics metrics;
     private final boolean readOnly;
     private final ScheduledExecutorService loop;
 
@@ -47,11 +46,9 @@ final class DashboardStream {
     private CompletableFuture<Session.Overview> requested;
 
     /// @param loop the HTTP event loop, on which all methods run
-    DashboardStream(
-            Sessions sessions, Spreads tracker, Metrics metrics, boolean readOnly, ScheduledExecutorService loop) {
+    DashboardStream(Sessions sessions, Spreads tracker, boolean readOnly, ScheduledExecutorService loop) {
         this.sessions = sessions;
         this.tracker = tracker;
-        this.metrics = metrics;
         this.readOnly = readOnly;
         this.loop = loop;
     }

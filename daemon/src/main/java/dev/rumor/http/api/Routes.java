@@ -90,7 +90,7 @@ public final class Routes {
         ReaderLimit readers = new ReaderLimit();
         RecordEndpoint records = new RecordEndpoint(sessions, readers);
         StatusEndpoint status = new StatusEndpoint(sessions);
-        DashboardStream dashboard = new DashboardStream(sessions, spreads, daemonMetrics, options.isReadOnly(), loop);
+        DashboardStream dashboard = new DashboardStream(sessions, spreads, options.isReadOnly(), loop);
         HealthEndpoint health = new HealthEndpoint(sessions, daemonMetrics, options.isJoining());
         MetricsEndpoint metrics = new MetricsEndpoint(daemonMetrics);
         StaticPages pages = new StaticPages();

@@ -13,7 +13,6 @@ import dev.rumor.tcp.channel.Channels;
 import dev.rumor.tcp.channel.ConnectionLimits;
 import dev.rumor.wire.clients.ClientCodec;
 import dev.rumor.wire.clients.Reply;
-import dev.rumor.wire.clients.Reply.Failed.Code;
 import dev.rumor.wire.clients.Request;
 import dev.rumor.wire.frame.Backpressure;
 import dev.rumor.wire.frame.Framing;
@@ -133,13 +132,13 @@ public final class ClientConnections implements ClientTransport {
                     .add(
                             DropReason.TOO_MANY_CLIENTS,
                             "refused client " + Sockets.text(channel.remoteAddress()) + ": " + why);
-            Channels.closeWithMessage(channel, failure(Code.REFUSED, ErrorCode.OVERLOADED, why));
+            Channels.closeWithMessage(channel, failure(ErrorCode.OVERLOADED, why));
             return;
         }
         channels.handshakeCompleted(channel);
         Framing.Decoder framing = new Framing.Decoder(Framing.MAX_FRAME_BYTES, backpressure);
-        ConnectionLimits.LimitedConnection connection = limits.add(
-                channel, why -> channel.writeAndFlush(failure(Code.REFUSED, ErrorCode.OUTCOME_UNKNOWN, why)));
+        ConnectionLimits.LimitedConnection connection =
+                limits.add(channel, why -> channel.writeAndFlush(failure(ErrorCode.OUTCOME_UNKNOWN, why)));
         channel.pipeline()
                 .addLast(
                         framing,
@@ -202,12 +201,12 @@ public final class ClientConnections implements ClientTransport {
     /// The failure is temporary, because the client may already have new credentials.
     @Override
     public void closeRevoked(Channel channel, String why) {
-        close(channel, DropReason.CREDENTIALS_REVOKED, why, failure(Code.REFUSED, ErrorCode.OUTCOME_UNKNOWN, why));
+        close(channel, DropReason.CREDENTIALS_REVOKED, why, failure(ErrorCode.OUTCOME_UNKNOWN, why));
     }
 
     @Override
     public void closeOutdated(Channel channel, String why) {
-        close(channel, DropReason.INVALID_CLIENT_REQUEST, why, failure(Code.REFUSED, ErrorCode.NEEDS_UPGRADE, why));
+        close(channel, DropReason.INVALID_CLIENT_REQUEST, why, failure(ErrorCode.NEEDS_UPGRADE, why));
     }
 
     @Override
@@ -216,7 +215,7 @@ public final class ClientConnections implements ClientTransport {
                 channel,
                 DropReason.INVALID_CLIENT_REQUEST,
                 "invalid request: " + why,
-                failure(Code.INVALID, ErrorCode.OUTCOME_UNKNOWN, why));
+                Unpooled.wrappedBuffer(ClientCodec.encode(Reply.Failed.ofInvalidFrame(why))));
     }
 
     private void close(Channel channel, DropReason reason, String logText, ByteBuf failure) {
@@ -230,7 +229,7 @@ public final class ClientConnections implements ClientTransport {
     /// A failure that concerns the connection, not a request. Its request id is 0.
     ///
     /// @param error applies to all unanswered requests, which the node may have performed
-    public static ByteBuf failure(Code code, ErrorCode error, String why) {
-        return Unpooled.wrappedBuffer(ClientCodec.encode(new Reply.Failed(0, code, why, 0, error)));
+    public static ByteBuf failure(ErrorCode error, String why) {
+        return Unpooled.wrappedBuffer(ClientCodec.encode(Reply.Failed.of(0, error, why, 0)));
     }
 }

@@ -242,7 +242,7 @@ public final class ClientCodec {
     }
 
     static Request invalid(long id, String text, int record) {
-        return new Request.Faulty(new Reply.Failed(id, Reply.Failed.Code.INVALID, text, record));
+        return new Request.Faulty(Reply.Failed.of(id, ErrorCode.INVALID, text, record));
     }
 
     private static Request tooLarge(long id, String text, int record) {
@@ -284,7 +284,7 @@ public final class ClientCodec {
         }
         String text = "the response is too large: the limit is " + Framing.MAX_FRAME_BYTES + " bytes";
         return ProtobufCodec.encodeFrame(
-                toProtobuf(new Reply.Failed(reply.id(), Reply.Failed.Code.REFUSED, text, 0, ErrorCode.TOO_LARGE)));
+                toProtobuf(new Reply.Failed(reply.id(), Failure.Code.CODE_REFUSED, text, 0, ErrorCode.TOO_LARGE)));
     }
 
     private static ClientReply toProtobuf(Reply reply) {
@@ -371,14 +371,7 @@ public final class ClientCodec {
                 .ifPresent(value -> failure.getValueRefusalBuilder()
                         .setKey(value.key())
                         .setTextWithoutValue(value.textWithoutValue()));
-        return failure.setCode(
-                        switch (failed.code()) {
-                            case INVALID -> Failure.Code.CODE_INVALID;
-                            case REFUSED -> Failure.Code.CODE_REFUSED;
-                            case UNSUPPORTED -> Failure.Code.CODE_UNSUPPORTED;
-                            case UNKNOWN -> Failure.Code.CODE_UNKNOWN;
-                            case CONDITION_FAILED -> Failure.Code.CODE_CONDITION_FAILED;
-                        })
+        return failure.setCode(failed.code())
                 .setError(failed.error().label())
                 .setText(failed.text())
                 .setRecord(failed.record());

@@ -1,7 +1,9 @@
 package dev.rumor.wire.clients;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.wire.frame.FieldLimits;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,7 +44,8 @@ final class ClientOperations {
                 return each.decode(request);
             }
         }
-        return new Request.Faulty(new Reply.Failed(request.getId(), Reply.Failed.Code.UNSUPPORTED, UNKNOWN, 0));
+        return new Request.Faulty(
+                new Reply.Failed(request.getId(), Failure.Code.CODE_UNSUPPORTED, UNKNOWN, 0, ErrorCode.NEEDS_UPGRADE));
     }
 
     private static String supported() {

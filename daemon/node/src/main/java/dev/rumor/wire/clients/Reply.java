@@ -14,6 +14,7 @@ import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.ValueRefusal;
 import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.Failure.Code;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public sealed interface Reply {
     ///
     /// @param text a message for users
     /// @param record for a broadcast, the index of the record that caused the failure
-    /// @param error the cause; clients of release 0.2 know only `code`
+    /// @param error the cause, more exactly than `code`
     record Failed(long id, Code code, String text, int record, ErrorCode error, Optional<ValueRefusal> refusal)
             implements Reply {
 
@@ -49,46 +50,24 @@ public sealed interface Reply {
             this(id, code, text, record, error, Optional.empty());
         }
 
-        public Failed(long id, Code code, String text, int record) {
-            this(
-                    id,
-                    code,
-                    text,
-                    record,
-                    switch (code) {
-                        case INVALID -> ErrorCode.INVALID;
-                        case REFUSED -> ErrorCode.OUTCOME_UNKNOWN;
-                        case UNSUPPORTED -> ErrorCode.NEEDS_UPGRADE;
-                        case UNKNOWN -> ErrorCode.NOT_KNOWN;
-                        case CONDITION_FAILED -> ErrorCode.CONDITION_FAILED;
-                    });
-        }
-
         public static Failed of(long id, ErrorCode error, String text, int record) {
             Code code = switch (error) {
-                case INVALID, TOO_LARGE, DENIED -> Code.INVALID;
-                case NOT_KNOWN -> Code.UNKNOWN;
-                case CONDITION_FAILED -> Code.CONDITION_FAILED;
-                case NEEDS_UPGRADE, QUOTA, NOT_READY, OVERLOADED, STOPPED, UNREACHABLE, OUTCOME_UNKNOWN -> Code.REFUSED;
+                case INVALID, TOO_LARGE, DENIED -> Code.CODE_INVALID;
+                case NOT_KNOWN -> Code.CODE_UNKNOWN;
+                case CONDITION_FAILED -> Code.CODE_CONDITION_FAILED;
+                case NEEDS_UPGRADE, QUOTA, NOT_READY, OVERLOADED, STOPPED, UNREACHABLE, OUTCOME_UNKNOWN ->
+                    Code.CODE_REFUSED;
             };
             return new Failed(id, code, text, record, error);
         }
 
-        public Failed with(Optional<ValueRefusal> ofValue) {
-            return new Failed(id, code, text, record, error, ofValue);
+        /// The daemon closes the connection, and may have performed its unanswered requests.
+        public static Failed ofInvalidFrame(String text) {
+            return new Failed(0, Code.CODE_INVALID, text, 0, ErrorCode.OUTCOME_UNKNOWN);
         }
 
-        public enum Code {
-            /// The request is malformed, a value is out of range, or the client lacks a right.
-            INVALID,
-            /// The node cannot process the request now, because it has reached a limit or is stopping.
-            REFUSED,
-            /// The node does not know this type of request.
-            UNSUPPORTED,
-            /// The node does not know the record, or does not know which members have stored it.
-            UNKNOWN,
-            /// A key does not have the expected value.
-            CONDITION_FAILED
+        public Failed with(Optional<ValueRefusal> ofValue) {
+            return new Failed(id, code, text, record, error, ofValue);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.consumers.Pacing;
 import dev.rumor.client.consumers.RestartRequest;
 import dev.rumor.client.internal.Wrapping;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.client.v2.RestartReply;
 import dev.rumor.proto.client.v2.RetainJobsRequest;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Decodes the requests about jobs, and encodes their replies.
@@ -49,9 +49,7 @@ public final class JobMapper {
     }
 
     private static JobReport.Activity activity(dev.rumor.proto.client.v2.JobReport report) {
-        return Stream.of(JobReport.Activity.Kind.values())
-                .filter(each -> each.label().equals(report.getActivity()))
-                .findAny()
+        return Labels.find(JobReport.Activity.Kind.values(), report.getActivity())
                 .map(kind -> new JobReport.Activity(kind, report.getActivityText()))
                 .orElse(JobReport.Activity.IDLE);
     }
@@ -86,9 +84,7 @@ public final class JobMapper {
                 request.getDirectory(),
                 fromProtobuf(request.getPacing()),
                 request.getChange(),
-                Stream.of(RestartRequest.Step.values())
-                        .filter(each -> each.label().equals(request.getStep()))
-                        .findAny()
+                Labels.find(RestartRequest.Step.values(), request.getStep())
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "the step of a restart must be wait, reload, verify, failed or done")),
                 Duration.ofMillis(Math.max(0, Math.min(request.getSinceReloadMs(), Integer.MAX_VALUE))));

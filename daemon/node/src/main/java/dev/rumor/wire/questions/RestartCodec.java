@@ -1,6 +1,7 @@
 package dev.rumor.wire.questions;
 
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.entries.v1.RestartsValue;
 import dev.rumor.proto.peer.v2.RestartsQuery;
 import dev.rumor.wire.frame.FieldLimits;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Converts `RestartsQuery` of questions.proto, and `RestartsValue`, which is both its answer and the entry of a
@@ -86,10 +86,7 @@ public final class RestartCodec {
                 turn.getService(),
                 turn.getChange(),
                 List.copyOf(turn.getInstancesList()),
-                Stream.of(Turn.Phase.values())
-                        .filter(each -> each.label().equals(turn.getPhase()))
-                        .findAny()
-                        .orElse(Turn.Phase.RESTARTING),
+                Labels.parse(turn.getPhase(), Turn.Phase.RESTARTING),
                 turn.getTicket(),
                 Duration.ofMillis(turn.hasDrainMs() ? turn.getDrainMs() : Long.MAX_VALUE));
     }

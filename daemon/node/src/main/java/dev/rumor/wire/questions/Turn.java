@@ -1,8 +1,8 @@
 package dev.rumor.wire.questions;
 
+import dev.rumor.client.Labelled;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// A turn that a job has, or waits for; see `RestartsValue` in consumers.proto.
@@ -32,7 +32,7 @@ public record Turn(
     public static final Turn UNKNOWN =
             new Turn(0, "", "", "", "", List.of(""), Phase.RESTARTING, 0, Duration.ofMillis(Long.MAX_VALUE));
 
-    public enum Phase {
+    public enum Phase implements Labelled {
         WAITING,
         /// The job has its turn, and will not run `reload` before the other members know the next phase.
         DRAINING,
@@ -40,11 +40,7 @@ public record Turn(
         /// The change has failed, or has left an instance down.
         KEPT,
         /// No turn: the job has restarted an instance that was down, which can soon be healthy.
-        RECOVERING;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        RECOVERING
     }
 
     public boolean isHeld() {

@@ -16,6 +16,7 @@ import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.EvictRequest;
+import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
@@ -260,14 +261,15 @@ class ClientCodecTest {
         assertThat(decode(ClientRequest.newBuilder().setId(ID)))
                 .isEqualTo(new Request.Faulty(new Reply.Failed(
                         ID,
-                        Reply.Failed.Code.UNSUPPORTED,
+                        Failure.Code.CODE_UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
                                 + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher, backup,"
                                 + " scope, access, acknowledge, handling, consumers, remove_consumer, jobs,"
                                 + " await_jobs, retain_jobs, restart, skip_turns, consumer_signal,"
                                 + " end_process, dismiss and attempt",
-                        0)));
+                        0,
+                        ErrorCode.NEEDS_UPGRADE)));
     }
 
     @Test
@@ -299,7 +301,7 @@ class ClientCodecTest {
     private static void assertFails(ErrorCode error, ClientRequest.Builder request, String text, int record)
             throws MalformedException {
         assertThat(decode(request))
-                .isEqualTo(new Request.Faulty(new Reply.Failed(ID, Reply.Failed.Code.INVALID, text, record, error)));
+                .isEqualTo(new Request.Faulty(new Reply.Failed(ID, Failure.Code.CODE_INVALID, text, record, error)));
     }
 
     private static Request decode(ClientRequest.Builder request) throws MalformedException {

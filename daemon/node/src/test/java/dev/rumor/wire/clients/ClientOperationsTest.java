@@ -8,6 +8,7 @@ import dev.rumor.client.DeployPlan;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.RolloutRequest;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.rollouts.RolloutCall;
@@ -38,7 +39,7 @@ class ClientOperationsTest {
 
         assertThat(decoded.id()).isEqualTo(7);
         if (decoded instanceof Request.Faulty faulty) {
-            assertThat(faulty.answer().code()).isEqualTo(Reply.Failed.Code.INVALID);
+            assertThat(faulty.answer().code()).isEqualTo(Failure.Code.CODE_INVALID);
         } else {
             assertThat(FrameLabels.of(decoded)).isEqualTo(field.getName());
         }

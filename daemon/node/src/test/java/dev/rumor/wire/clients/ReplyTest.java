@@ -18,6 +18,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientSide;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Handling;
 import dev.rumor.client.HistoryEntry;
@@ -83,6 +84,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplyTest {
     private static final String ORIGIN = SampleMessages.ORIGIN.toString();
@@ -129,7 +132,7 @@ class ReplyTest {
                 new KeyEvent.Conflict(deleted, value),
                 new KeyEvent.Live("rumor/0000000"));
         List<Reply> replies = List.of(
-                new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
+                Reply.Failed.of(1, ErrorCode.INVALID, "a topic is too long", 3),
                 accepted(true, Wait.local()),
                 new Reply.Written(
                         9, new Contents.OfAcknowledgement(ID, 1, false, Optional.of(RECEIPTS)).result(), WAIT),
@@ -444,15 +447,19 @@ class ReplyTest {
         return new CatalogBatch(List.of(instance), List.of(member), true, true);
     }
 
-    @Test
-    void aFailureKeepsItsCode() throws IOException {
-        for (Reply.Failed.Code code : Reply.Failed.Code.values()) {
-            Failure failure =
-                    encodeAndParse(new Reply.Failed(1, code, "why", 2)).getFailure();
-            assertThat(failure.getCode().name()).isEqualTo("CODE_" + code);
-            assertThat(failure.getText()).isEqualTo("why");
-            assertThat(failure.getRecord()).isEqualTo(2);
-        }
+    @ParameterizedTest
+    @CsvSource({
+        "INVALID, CODE_INVALID",
+        "DENIED, CODE_INVALID",
+        "OVERLOADED, CODE_REFUSED",
+        "NOT_KNOWN, CODE_UNKNOWN",
+        "CONDITION_FAILED, CODE_CONDITION_FAILED"
+    })
+    void aFailureHasTheCodeOfItsCause(ErrorCode cause, Failure.Code code) throws IOException {
+        Failure failure = encodeAndParse(Reply.Failed.of(1, cause, "why", 2)).getFailure();
+        assertThat(failure.getCode()).isEqualTo(code);
+        assertThat(failure.getText()).isEqualTo("why");
+        assertThat(failure.getRecord()).isEqualTo(2);
     }
 
     @Test
