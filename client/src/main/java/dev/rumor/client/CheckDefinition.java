@@ -27,7 +27,7 @@ public final class CheckDefinition {
     }
 
     /// Never changed after the constructor of the definition has received it.
-    private static final class Fields {
+    private static final class Fields implements Cloneable {
         Kind kind = Kind.TTL;
         String target = "";
         Duration ttl = Duration.ZERO;
@@ -52,6 +52,15 @@ public final class CheckDefinition {
 
         /// Zero for the same as `failuresBeforeCritical`.
         int failuresBeforeWarning;
+
+        @Override
+        protected Fields clone() {
+            try {
+                return (Fields) super.clone();
+            } catch (CloneNotSupportedException impossible) {
+                throw new AssertionError(impossible);
+            }
+        }
     }
 
     private final Fields fields;
@@ -345,29 +354,7 @@ public final class CheckDefinition {
     }
 
     private CheckDefinition with(Consumer<Fields> change) {
-        Fields copy = new Fields();
-        copy.kind = fields.kind;
-        copy.target = fields.target;
-        copy.ttl = fields.ttl;
-        copy.id = fields.id;
-        copy.name = fields.name;
-        copy.serviceId = fields.serviceId;
-        copy.notes = fields.notes;
-        copy.interval = fields.interval;
-        copy.timeout = fields.timeout;
-        copy.initialStatus = fields.initialStatus;
-        copy.deregisterAfter = fields.deregisterAfter;
-        copy.method = fields.method;
-        copy.headers = fields.headers;
-        copy.body = fields.body;
-        copy.skipVerify = fields.skipVerify;
-        copy.args = fields.args;
-        copy.usesTls = fields.usesTls;
-        copy.tlsServerName = fields.tlsServerName;
-        copy.followsRedirects = fields.followsRedirects;
-        copy.successesBeforePassing = fields.successesBeforePassing;
-        copy.failuresBeforeWarning = fields.failuresBeforeWarning;
-        copy.failuresBeforeCritical = fields.failuresBeforeCritical;
+        Fields copy = fields.clone();
         change.accept(copy);
         return new CheckDefinition(copy);
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.security.TrustedOrigins;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
@@ -349,17 +350,12 @@ final class Connection implements AutoCloseable {
 
     /// A later daemon can send an error code that this client does not know.
     private static ErrorCode errorCode(Failure failure) {
-        for (ErrorCode each : ErrorCode.values()) {
-            if (each.label().equals(failure.getError())) {
-                return each;
-            }
-        }
-        return switch (failure.getCode()) {
+        return Labels.find(ErrorCode.values(), failure.getError()).orElseGet(() -> switch (failure.getCode()) {
             case CODE_INVALID -> ErrorCode.INVALID;
             case CODE_UNSUPPORTED -> ErrorCode.NEEDS_UPGRADE;
             case CODE_UNKNOWN -> ErrorCode.NOT_KNOWN;
             case CODE_CONDITION_FAILED -> ErrorCode.CONDITION_FAILED;
             case CODE_REFUSED, CODE_UNSPECIFIED, UNRECOGNIZED -> ErrorCode.OUTCOME_UNKNOWN;
-        };
+        });
     }
 }

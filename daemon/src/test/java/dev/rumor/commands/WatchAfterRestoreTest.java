@@ -49,7 +49,8 @@ class WatchAfterRestoreTest {
                 restored.close();
                 assertThatThrownBy(() -> events(watch))
                         .hasMessage("the cursor belongs to the cluster 'second', not to 'staging'");
-                assertThat(AssembledNode.of(unrelated).failingWatchers()).isOne();
+                assertThat(AssembledNode.of(unrelated).api().doctor().failingWatchers())
+                        .isOne();
             }
         }
     }

@@ -211,7 +211,7 @@ class FrontEndContractTest {
         write(change("k", "1"));
         CompletableFuture<Void> blocked = new CompletableFuture<>();
         CompletableFuture<Void> released = new CompletableFuture<>();
-        AssembledNode.of(node.rumor()).loop().execute(() -> {
+        AssembledNode.of(node.rumor()).tcp().loop().execute(() -> {
             blocked.complete(null);
             released.join();
         });

@@ -127,6 +127,7 @@ class QuestionFuzzTest {
     /// The node would stop if it threw an exception for the question of another member.
     private static void ask(Topic topic, byte[] content) throws ExecutionException, InterruptedException {
         AssembledNode.of(node)
+                .tcp()
                 .loop()
                 .submit(() -> TypedQuestion.ask(queries, topic, Set.of("a"), content, Optional::of, _ -> {}))
                 .get();

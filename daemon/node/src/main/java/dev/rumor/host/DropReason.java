@@ -1,10 +1,10 @@
 package dev.rumor.host;
 
-import java.util.Locale;
+import dev.rumor.client.Labelled;
 
 /// Why a node refused or closed a connection. The names are values of a metric label, which dashboards and
 /// alerts use. Do not change them.
-public enum DropReason {
+public enum DropReason implements Labelled {
     /// The first bytes belong neither to a peer nor to a client.
     UNKNOWN_PROTOCOL,
     /// The first bytes are an HTTP request, which belongs to the port of the HTTP server.
@@ -38,10 +38,5 @@ public enum DropReason {
     /// The operating system returned no connection, for example because the process has too many open files.
     ACCEPT_FAILED,
     /// The node cannot decode changes of keys or a system entry, and probably needs an upgrade.
-    UNDECODABLE_KEYS;
-
-    /// The value of the label `reason` of the metric `rumor_drops_total`.
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    UNDECODABLE_KEYS
 }

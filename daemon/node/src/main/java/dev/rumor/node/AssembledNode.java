@@ -1,19 +1,13 @@
 package dev.rumor.node;
 
 import dev.rumor.api.FileProblem;
-import dev.rumor.host.DropReason;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.host.NodeState;
-import dev.rumor.host.QueueLevel;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.requests.NodeRequests;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,32 +36,8 @@ public record AssembledNode(TcpHost tcp, NodeRequests api) {
         api.doctor().addFileCheck(check);
     }
 
-    public int failingWatchers() {
-        return api.doctor().failingWatchers();
-    }
-
-    public ScheduledExecutorService loop() {
-        return tcp.loop();
-    }
-
-    public CompletableFuture<Origin> ready() {
-        return tcp.ready();
-    }
-
     public boolean isDuplicate() {
         return tcp.isDuplicate();
-    }
-
-    public long dropCount(DropReason reason) {
-        return tcp.dropCount(reason);
-    }
-
-    public CompletableFuture<NodeState> state() {
-        return tcp.state();
-    }
-
-    public CompletableFuture<List<QueueLevel>> queues() {
-        return tcp.queues();
     }
 
     public void setDetail(String name, String value) {
@@ -76,9 +46,5 @@ public record AssembledNode(TcpHost tcp, NodeRequests api) {
 
     public void setHostStopping() {
         tcp.setHostStopping();
-    }
-
-    public CompletableFuture<Void> close() {
-        return tcp.close();
     }
 }

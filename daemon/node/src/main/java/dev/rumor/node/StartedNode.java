@@ -66,7 +66,7 @@ final class StartedNode {
         HealthLog health = new HealthLog(log, InstantSource.system());
         Doctor doctor = host.api().doctor();
         // The samples of this periodic check also show the doctor how old the records are.
-        health.start(host.loop(), () -> host.tcp().onLoop(doctor::observe));
+        health.start(host.tcp().loop(), () -> host.tcp().onLoop(doctor::observe));
         this.ended = host.tcp().ended().whenComplete((done, failure) -> health.close());
         if (!config.isSecured()) {
             NodeConfig.warnIfReachable(address(), log);
@@ -91,10 +91,10 @@ final class StartedNode {
                 config.get(NodeSettings.CLUSTER),
                 Version.TEXT,
                 config.dataDir(),
-                host::state,
-                host::queues,
-                host.loop(),
-                host::dropCount,
+                host.tcp()::state,
+                host.tcp()::queues,
+                host.tcp().loop(),
+                host.tcp()::dropCount,
                 () -> host.security().flatMap(NodeSecurity::expiry),
                 features,
                 ended));
@@ -228,7 +228,7 @@ final class StartedNode {
     }
 
     CompletableFuture<?> ready() {
-        return host.ready();
+        return host.tcp().ready();
     }
 
     CompletableFuture<Void> ended() {

@@ -25,13 +25,14 @@ class OwnFindingsTest {
         try (TestNodes nodes = new TestNodes()) {
             Rumor node = nodes.start("n1").ready().join();
             node.set("key", new byte[1]).join();
-            NodeState state = AssembledNode.of(node).state().join();
+            NodeState state = AssembledNode.of(node).tcp().state().join();
             LogStatus log = state.status().logs().getFirst();
             List<Overdue> overdue =
                     List.of(new Overdue(log.origin(), log.stored().number()), new Overdue(new Origin("n2", 1), 1));
             OwnFindings own = new OwnFindings("n1", AssembledNode.of(node).api().keys(), Optional.empty());
 
             assertThat(AssembledNode.of(node)
+                            .tcp()
                             .loop()
                             .submit(() -> own.find(state, overdue, List.of()))
                             .get())

@@ -123,7 +123,7 @@ class NodeMetricsIT {
         Rumor durable = nodes.start(
                 "n4", Map.of("seeds", TestNodes.address(node), "ephemeral", "false", "data-dir", directory.toString()));
         AssembledNode.of(durable.ready().join()).setDetail(Details.HTTP, "0.0.0.0:7500");
-        await().until(() -> AssembledNode.of(node).state().join().status().members().stream()
+        await().until(() -> AssembledNode.of(node).tcp().state().join().status().members().stream()
                         .filter(each -> each.member().details().has(Details.HTTP))
                         .count()
                 == 3);
@@ -248,7 +248,7 @@ class NodeMetricsIT {
     }
 
     private static List<String> zonesAt(Rumor node) {
-        return AssembledNode.of(node).state().join().status().members().stream()
+        return AssembledNode.of(node).tcp().state().join().status().members().stream()
                 .map(Status.MemberStatus::member)
                 .sorted(Comparator.comparing(Member::name))
                 .map(Member::zone)

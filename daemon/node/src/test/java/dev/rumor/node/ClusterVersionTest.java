@@ -129,7 +129,7 @@ class ClusterVersionTest {
         assertThat(joined.versions().cluster()).isEqualTo("0.7");
 
         held.close();
-        await().until(() -> other.host().state().join().status().members().stream()
+        await().until(() -> other.host().tcp().state().join().status().members().stream()
                 .anyMatch(each -> each.member().details().has(Details.STOPPED)));
         assertThat(nodeFile()).contains("format=7\n");
 

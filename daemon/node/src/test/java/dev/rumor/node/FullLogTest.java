@@ -114,7 +114,7 @@ class FullLogTest {
         CompletableFuture<Void> released = new CompletableFuture<>();
         try (RumorClient client = connect(node)) {
             client.broadcastInSequence("", small, Wait.local()).join();
-            node.host().loop().execute(released::join); // the client sends all requests before it gets an answer
+            node.host().tcp().loop().execute(released::join); // the client sends all requests before it gets an answer
             var before = client.broadcastInSequence("", small, Wait.local());
             var refused = client.broadcastInSequence("", List.of(new byte[200_000]), Wait.local());
             var later = client.broadcastInSequence("", small, Wait.local());

@@ -49,7 +49,7 @@ class HealthLogIT {
                         .filter(each -> each.state().equals("active"))
                         .count()
                 == 2);
-        second.host().close().join();
+        second.host().tcp().close().join();
         for (int k = 0; k < 22; k++) {
             first.broadcast("", new byte[3_000]).join();
         }

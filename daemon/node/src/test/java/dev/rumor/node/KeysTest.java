@@ -169,7 +169,7 @@ class KeysTest {
     }
 
     private static void awaitActiveMembers(Rumor node, int count) {
-        await().until(() -> node.host().state().join().status().members().stream()
+        await().until(() -> node.host().tcp().state().join().status().members().stream()
                         .filter(each -> each.member().isActive())
                         .count()
                 == count);

@@ -95,7 +95,7 @@ class ReceiptsTest {
 
     /// Stops a node that remains a member.
     private static void stopAbruptly(Rumor node) {
-        node.host().close().join();
+        node.host().tcp().close().join();
     }
 
     private Rumor startThree() throws IOException {

@@ -164,7 +164,7 @@ class RumorIT {
             three.get(k % 3).broadcast("", new byte[10_000]).thenAccept(id -> stored.incrementAndGet());
         }
         await().untilAsserted(() -> assertThat(three).allSatisfy(each -> {
-            assertThat(each.host().state().join().status().waiting()).isZero();
+            assertThat(each.host().tcp().state().join().status().waiting()).isZero();
             assertThat(each.status().bytes()).isLessThanOrEqualTo(1 << 20);
             assertThat(isCommitted(each)).isTrue();
         }));
@@ -239,7 +239,7 @@ class RumorIT {
         Rumor node = start("n1").ready().join();
         List<String> received = collectRecords(node);
         CountDownLatch added = new CountDownLatch(1);
-        node.host().loop().execute(() -> awaitUninterruptibly(added));
+        node.host().tcp().loop().execute(() -> awaitUninterruptibly(added));
         CompletableFuture<RecordId> first = node.broadcast("", bytes("1"));
         CompletableFuture<RecordId> second = node.broadcast("", bytes("2"));
         CompletableFuture<Long> distance = first.thenApply(id -> second.join().number() - id.number());

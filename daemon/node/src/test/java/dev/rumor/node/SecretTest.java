@@ -93,7 +93,8 @@ class SecretTest {
         assertThatThrownBy(() -> RumorClient.connect(node.address(), TIMEOUT))
                 .isInstanceOf(RumorException.class)
                 .hasMessageContaining("this node needs credentials: use --token-file");
-        assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(1);
+        assertThat(node.host().tcp().dropCount(DropReason.AUTHENTICATION_FAILED))
+                .isEqualTo(1);
     }
 
     @Test
@@ -119,7 +120,7 @@ class SecretTest {
         Path other = secretFile("other", ClusterSecrets.generate());
         nodes.start("n2", node);
         nodes.start("n3", Map.of("secret-file", other.toString(), "seeds", TestNodes.address(node)));
-        await().until(() -> node.host().dropCount(DropReason.AUTHENTICATION_FAILED) >= 4);
+        await().until(() -> node.host().tcp().dropCount(DropReason.AUTHENTICATION_FAILED) >= 4);
         assertThat(node.members()).hasSize(1);
     }
 

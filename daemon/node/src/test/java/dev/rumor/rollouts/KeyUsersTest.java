@@ -89,6 +89,7 @@ class KeyUsersTest {
     private static CompletableFuture<Map<String, List<Use>>> ask(Rumor node, String... keys) {
         CompletableFuture<Map<String, List<Use>>> uses = new CompletableFuture<>();
         AssembledNode.of(node)
+                .tcp()
                 .loop()
                 .execute(() -> AssembledNode.of(node).api().rollouts().users().ask(List.of(keys), uses::complete));
         return uses;

@@ -202,7 +202,7 @@ class RolloutClusterTest {
             // Both ends wait for the first write, so the node stores and applies them together.
             List<CompletableFuture<RolloutReport>> results = CompletableFuture.supplyAsync(
                             () -> List.of(rollouts.resume(id, ""), rollouts.promote(id, ""), rollouts.abort(id, "")),
-                            AssembledNode.of(node).loop())
+                            AssembledNode.of(node).tcp().loop())
                     .join();
 
             assertFails(results.get(1), ErrorCode.OUTCOME_UNKNOWN, id + " is aborted");

@@ -68,7 +68,7 @@ class AccessTest extends SecuredNodes {
                         .map(each -> ((ReadEvent.Received) each).record().topic()))
                 .containsExactly("orders.eu");
         assertThat(client.list("")).extracting(KeyValue::key).containsExactly("billing/rate");
-        assertThat(AssembledNode.of(node).dropCount(DropReason.PERMISSION_DENIED))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.PERMISSION_DENIED))
                 .isEqualTo(9);
         assertThat(log()).contains("client 'billing' lacks the right 'write' for 'news'");
     }
@@ -96,7 +96,7 @@ class AccessTest extends SecuredNodes {
 
         write("access", "web read *");
         reload(node);
-        assertThat(AssembledNode.of(node).dropCount(DropReason.CREDENTIALS_REVOKED))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.CREDENTIALS_REVOKED))
                 .isEqualTo(2);
         assertThatThrownBy(client::status).isInstanceOf(RumorException.class);
         assertThatThrownBy(records::next).hasMessageContaining("the token is not in the access file");
@@ -120,7 +120,7 @@ class AccessTest extends SecuredNodes {
         assertThat(security(node).isSignedByAdmin(statement, Approval.sign(admin, "default", "n3~2")))
                 .isFalse();
 
-        others.forEach(each -> AssembledNode.of(each).close().join());
+        others.forEach(each -> AssembledNode.of(each).tcp().close().join());
         assertThat(connect(node, local).evict("n2", true)).isFalse();
         assertThat(connect(node, admin).evict("n3", true)).isTrue();
     }

@@ -73,7 +73,7 @@ class CompromisedMemberIT extends SecuredNodes {
         metrics.bindTo(registry);
         Rumor victim = start("n1", null, metrics);
         Rumor stopped = start("n2", victim);
-        Origin origin = AssembledNode.of(stopped).ready().join();
+        Origin origin = AssembledNode.of(stopped).tcp().ready().join();
         await().atMost(TIMEOUT).until(() -> activeMembers(victim).size() == 2);
         stopped.close();
 

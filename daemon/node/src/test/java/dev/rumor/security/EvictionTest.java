@@ -90,10 +90,10 @@ class EvictionTest extends GrantingNodes {
         Rumor n2 = join("n2", n1, "access-file", accessFile);
         loseMember(n1, n2);
         AssembledNode.of(n2).setDetail(Details.ADMINS, "");
-        await().until(() -> AssembledNode.of(n1).state().join().status().members().stream()
+        await().until(() -> AssembledNode.of(n1).tcp().state().join().status().members().stream()
                 .anyMatch(each -> each.member().name().equals("n2")
                         && !each.member().details().has(Details.ADMINS)));
-        AssembledNode.of(n2).close().join();
+        AssembledNode.of(n2).tcp().close().join();
         await().until(() -> n1.status().health().absentFor().containsKey("n2"));
         return n1;
     }
@@ -104,8 +104,8 @@ class EvictionTest extends GrantingNodes {
         Rumor n2 = join("n2", n1, "access-file", "" + file("theirs"));
         Rumor n3 = join("n3", n1, "access-file", "" + file("theirs"));
         loseMember(n1, n2, n3);
-        AssembledNode.of(n2).close().join();
-        AssembledNode.of(n3).close().join();
+        AssembledNode.of(n2).tcp().close().join();
+        AssembledNode.of(n3).tcp().close().join();
         eventually(() -> n1.status().connected() == 0);
         return n1;
     }
@@ -120,7 +120,7 @@ class EvictionTest extends GrantingNodes {
     @Test
     void anAdminTokenOfAnAbsentMajoritySucceedsAfterARestart() throws IOException {
         Files.copy(file("access"), file("theirs"));
-        AssembledNode.of(loseMajority()).close().join();
+        AssembledNode.of(loseMajority()).tcp().close().join();
         Rumor n1 = start("n1");
 
         assertThat(connect(n1, ops).evict("lost", true)).isTrue();
@@ -137,7 +137,7 @@ class EvictionTest extends GrantingNodes {
         Token root = addToken("root", "admin");
         reload(n1);
         reload(n2);
-        AssembledNode.of(n2).close().join();
+        AssembledNode.of(n2).tcp().close().join();
         eventually(() -> n1.status().connected() == 0);
 
         assertThat(connect(n1, root).evict("lost", true)).isTrue();

@@ -56,7 +56,7 @@ class GrantsTest extends GrantingNodes {
         assertThatThrownBy(() -> grant(admin, "ci", "get *")).hasMessageContaining("is in use");
 
         eventually(() -> admin.change("ci", "write b", NEVER).isComplete());
-        AssembledNode.of(first).queues().join();
+        AssembledNode.of(first).tcp().queues().join();
         client.broadcast("b", DATA);
         assertThatThrownBy(() -> client.broadcast("a", DATA)).hasMessageContaining("permission denied");
 

@@ -92,7 +92,7 @@ class RevokedNodeTest extends GrantingNodes {
         awaitDrops(
                 member,
                 DropReason.AUTHENTICATION_FAILED,
-                1 + (int) AssembledNode.of(member).dropCount(DropReason.AUTHENTICATION_FAILED));
+                1 + (int) AssembledNode.of(member).tcp().dropCount(DropReason.AUTHENTICATION_FAILED));
         assertThat(member.get("forged")).isEmpty();
         assertThat(stolen.status().connected()).isZero();
         assertThat(stolen.get("private")).isEmpty();
@@ -151,7 +151,7 @@ class RevokedNodeTest extends GrantingNodes {
         awaitDrops(
                 n2,
                 DropReason.AUTHENTICATION_FAILED,
-                2 + (int) AssembledNode.of(n2).dropCount(DropReason.AUTHENTICATION_FAILED));
+                2 + (int) AssembledNode.of(n2).tcp().dropCount(DropReason.AUTHENTICATION_FAILED));
         assertThat(names(n2)).containsExactly("n1", "n2");
         again.close();
 
@@ -187,7 +187,7 @@ class RevokedNodeTest extends GrantingNodes {
         n3.close();
         Path leaked = Files.move(file("n3.pem"), file("leaked.pem"));
         Rumor renewed = start("n3", "seeds", "" + n1.address());
-        eventually(() -> AssembledNode.of(n1).state().join().status().members().stream()
+        eventually(() -> AssembledNode.of(n1).tcp().state().join().status().members().stream()
                 .anyMatch(each -> Arrays.equals(
                         Base64.getDecoder().decode(each.member().proof().admission()),
                         security(renewed).admission())));

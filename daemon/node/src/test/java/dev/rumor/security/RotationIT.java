@@ -126,7 +126,7 @@ class RotationIT extends SecuredNodes {
 
     private void checkRefused(Token oldToken, NodeSecurity oldNode) {
         Rumor node = nodes.all().getFirst();
-        assertThat(AssembledNode.of(node).dropCount(DropReason.CREDENTIALS_REVOKED))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.CREDENTIALS_REVOKED))
                 .isPositive();
         assertThatThrownBy(() -> connect(node, oldToken)).hasMessageContaining("the node is not trusted");
         assertThatThrownBy(() -> authenticate(openTls(node, oldNode.tcpContext(false)), oldNode))

@@ -78,7 +78,7 @@ abstract class SecuredNodes {
             each.close();
         }
         nodes.all().stream()
-                .map(each -> AssembledNode.of(each).close())
+                .map(each -> AssembledNode.of(each).tcp().close())
                 .toList()
                 .forEach(CompletableFuture::join);
         LOGGER.detachAppender(events);
@@ -143,13 +143,13 @@ abstract class SecuredNodes {
     /// Returns when the node has applied its files to all connections.
     static void reload(Rumor node) {
         security(node).refresh(LoggerFactory.getLogger("rumor." + node.name()));
-        AssembledNode.of(node).queues().join(); // passes through the event loops of the clients and of the node
+        AssembledNode.of(node).tcp().queues().join(); // passes through the event loops of the clients and of the node
     }
 
     static void awaitDrops(Rumor node, DropReason reason, int count) {
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(TIMEOUT)
-                .until(() -> AssembledNode.of(node).dropCount(reason) >= count);
+                .until(() -> AssembledNode.of(node).tcp().dropCount(reason) >= count);
     }
 
     /// Creates a token for the file `secret`, and adds it to the access file.

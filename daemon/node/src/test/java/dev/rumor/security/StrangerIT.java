@@ -163,7 +163,7 @@ class StrangerIT extends SecuredNodes {
             send(socket, Handshake.frame(new byte[0], proofs), preface, frames);
             awaitClose(socket, answers);
         }
-        assertThat(AssembledNode.of(node).dropCount(DropReason.AUTHENTICATION_FAILED))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.AUTHENTICATION_FAILED))
                 .isEqualTo(5);
         assertThat(log()).contains("refused 127.0.0.1:");
         return answers.toString(ISO_8859_1);
@@ -200,7 +200,7 @@ class StrangerIT extends SecuredNodes {
         send(reflected, Handshake.frame(Handshake.greeting(Handshake.PEER), List.of()));
         send(reflected, Handshake.frame(new byte[0], Handshake.proofs(receive(reflected), Encoding.KEY_BYTES)));
         awaitClose(reflected);
-        assertThat(AssembledNode.of(node).dropCount(DropReason.AUTHENTICATION_FAILED))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.AUTHENTICATION_FAILED))
                 .isEqualTo(2);
         assertThat(log()).contains("its signature is not valid for this connection");
     }
@@ -216,7 +216,7 @@ class StrangerIT extends SecuredNodes {
         Socket asPeer = signIn(admin);
         send(asPeer, PEER, hello("default", "n3"));
         awaitClose(asPeer);
-        assertThat(AssembledNode.of(node).dropCount(DropReason.AUTHENTICATION_FAILED))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.AUTHENTICATION_FAILED))
                 .isEqualTo(2);
         assertThat(log()).contains("its credentials are for a node");
     }
@@ -258,7 +258,7 @@ class StrangerIT extends SecuredNodes {
                 }
             }
         }
-        assertThat(AssembledNode.of(node).dropCount(DropReason.PERMISSION_DENIED))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.PERMISSION_DENIED))
                 .isGreaterThan(50);
     }
 
@@ -272,15 +272,15 @@ class StrangerIT extends SecuredNodes {
         SSLSocket stalled = openTls(node, stranger.tcpContext(false));
         greet(stalled, Handshake.PEER);
         greet(openTls(node, stranger.tcpContext(false)), Handshake.CLIENT);
-        assertThat(AssembledNode.of(node).queues().join())
+        assertThat(AssembledNode.of(node).tcp().queues().join())
                 .extracting(QueueLevel::name, QueueLevel::size)
                 .contains(tuple("peers", 1L), tuple("clients", 0L));
         connect(node, admin).status();
         startWithSecret("n3", "secret");
         awaitCluster();
         awaitClose(stalled);
-        assertThat(AssembledNode.of(node).dropCount(DropReason.TOO_MANY_HANDSHAKES)
-                        + AssembledNode.of(node).dropCount(DropReason.HANDSHAKE_TIMEOUT))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.TOO_MANY_HANDSHAKES)
+                        + AssembledNode.of(node).tcp().dropCount(DropReason.HANDSHAKE_TIMEOUT))
                 .isGreaterThanOrEqualTo(1_100);
         assertThat(log()).contains("no handshake within 5 s");
     }

@@ -144,7 +144,7 @@ class WatcherRightsTest extends SecuredNodes {
                 "the watcher of db: a�b",
                 "the watcher of files: no disk");
         awaitMessages(client::doctor, "a watcher needs attention");
-        assertThat(AssembledNode.of(node).failingWatchers()).isEqualTo(3);
+        assertThat(AssembledNode.of(node).api().doctor().failingWatchers()).isEqualTo(3);
 
         gate.reportSuccess(cursor);
         service.close();
@@ -165,7 +165,7 @@ class WatcherRightsTest extends SecuredNodes {
         service.run();
 
         allow("get other/");
-        await().until(() -> AssembledNode.of(node).failingWatchers() == 2);
+        await().until(() -> AssembledNode.of(node).api().doctor().failingWatchers() == 2);
         assertThatThrownBy(() -> keys.accept("app/")).isInstanceOf(RumorException.class);
         assertThatThrownBy(() -> keys.accept("typo/")).isInstanceOf(RumorException.class);
         allow("get app/ discover db");

@@ -142,7 +142,7 @@ class HostileInputIT {
         for (int k = 0; k < 200; k++) {
             assertClosed(connect(("garbage " + k).getBytes(US_ASCII)));
         }
-        assertThat(AssembledNode.of(node).dropCount(DropReason.UNKNOWN_PROTOCOL))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.UNKNOWN_PROTOCOL))
                 .isEqualTo(200);
         assertThat(lines())
                 .filteredOn(line -> line.contains("unknown protocol"))
@@ -175,7 +175,8 @@ class HostileInputIT {
         assertThat(new String(browser.getInputStream().readAllBytes(), US_ASCII))
                 .startsWith("HTTP/1.1 400")
                 .contains("not for HTTP");
-        assertThat(AssembledNode.of(node).dropCount(DropReason.UNEXPECTED_HTTP)).isEqualTo(1);
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.UNEXPECTED_HTTP))
+                .isEqualTo(1);
         assertStillWorking();
     }
 
@@ -204,9 +205,9 @@ class HostileInputIT {
         Socket connection = connectPeer("x");
         writeUntilClosed(connection, new byte[MIB]);
         assertClosed(connection);
-        assertThat(AssembledNode.of(node).dropCount(DropReason.INVALID_CLIENT_REQUEST))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.INVALID_CLIENT_REQUEST))
                 .isEqualTo(1);
-        assertThat(AssembledNode.of(node).dropCount(DropReason.INVALID_PEER_MESSAGE))
+        assertThat(AssembledNode.of(node).tcp().dropCount(DropReason.INVALID_PEER_MESSAGE))
                 .isEqualTo(1);
         assertStillWorking();
     }
@@ -216,7 +217,7 @@ class HostileInputIT {
         for (int k = 0; k < 300; k++) {
             connect();
         }
-        await().until(() -> AssembledNode.of(node).dropCount(DropReason.TOO_MANY_HANDSHAKES)
+        await().until(() -> AssembledNode.of(node).tcp().dropCount(DropReason.TOO_MANY_HANDSHAKES)
                 == 300 - PendingConnections.MAX_PENDING);
         assertThat(lines())
                 .filteredOn(line -> line.contains("too many connections without a handshake"))
@@ -229,7 +230,7 @@ class HostileInputIT {
         for (int k = 0; k < MAX_CLIENTS + 10; k++) {
             connect(CLIENT);
         }
-        await().until(() -> AssembledNode.of(node).dropCount(DropReason.IDLE_CLIENT) == 10);
+        await().until(() -> AssembledNode.of(node).tcp().dropCount(DropReason.IDLE_CLIENT) == 10);
         assertThat(reply(sockets.getFirst())).contains("it was idle");
         assertStillWorking();
     }
@@ -254,7 +255,7 @@ class HostileInputIT {
             writeUntilClosed(connect(CLIENT, new byte[] {0, (byte) 0x90, 0, 0}), half);
             assertThat(directBytes() - before).isLessThan(ConnectionLimits.maxBufferedBytes() + 64L * MIB);
         }
-        await().until(() -> AssembledNode.of(node).dropCount(DropReason.MEMORY_LIMIT) > 0);
+        await().until(() -> AssembledNode.of(node).tcp().dropCount(DropReason.MEMORY_LIMIT) > 0);
         assertStillWorking();
     }
 
@@ -269,7 +270,7 @@ class HostileInputIT {
             connect(CLIENT, read, read, STATUS, STATUS);
             assertThat(directBytes() - before).isLessThan(ConnectionLimits.maxBufferedBytes() + 64L * MIB);
         }
-        await().until(() -> AssembledNode.of(node).dropCount(DropReason.MEMORY_LIMIT) > 0);
+        await().until(() -> AssembledNode.of(node).tcp().dropCount(DropReason.MEMORY_LIMIT) > 0);
         assertThat(directBytes() - before).isLessThan(ConnectionLimits.maxBufferedBytes() + 64L * MIB);
         assertStillWorking();
     }

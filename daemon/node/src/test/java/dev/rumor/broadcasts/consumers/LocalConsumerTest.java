@@ -151,6 +151,7 @@ class LocalConsumerTest {
                 new Subject(ApiMapper.origin(id), List.of(id.number()), "cache", SentRecord.checksum(payload), true);
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         AssembledNode.of(node)
+                .tcp()
                 .loop()
                 .execute(() -> answers.answerInquiry(
                         ConsumerCodec.encode(new Inquiry(subject, List.of(), 0)), answer::complete));

@@ -168,6 +168,7 @@ class PurgeTest {
         set(node, "password", SECRET, "new");
         assertThat(node.purgeHistory("password", false).join().remainsIn()).isEmpty();
         await().until(() -> AssembledNode.of(node)
+                        .tcp()
                         .state()
                         .join()
                         .status()

@@ -138,7 +138,7 @@ class UndecodableEntriesTest {
         String kinds = "consumers, external services, jobs, %srollout notes, rollouts, services";
 
         awaitFinding("bad (" + kinds.formatted("restarts, ") + ")");
-        assertThat(AssembledNode.of(good).dropCount(DropReason.UNDECODABLE_KEYS))
+        assertThat(AssembledNode.of(good).tcp().dropCount(DropReason.UNDECODABLE_KEYS))
                 .isEqualTo(7);
 
         restartReader();

@@ -137,7 +137,7 @@ class ClientHandlerTest {
         try (Rumor busy = Rumor.start(config, counter);
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             busy.ready().join();
-            AssembledNode.of(busy).loop().execute(released::join);
+            AssembledNode.of(busy).tcp().loop().execute(released::join);
             List<Future<RecordId>> ids = IntStream.range(0, 24)
                     .mapToObj(k -> writers.submit(() -> {
                         try (RumorClient writer = RumorClient.connect(busy.address(), TestTimeout.LIMIT)) {
