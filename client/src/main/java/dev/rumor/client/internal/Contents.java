@@ -42,29 +42,23 @@ public final class Contents {
 
     private Contents() {}
 
-    public record OfHandling(RecordId id, List<ConsumerResult> consumers) {
-        public Handling result() {
-            return Wrapping.wrap(Handling.class, this);
+    /// The content of the result `R`.
+    public interface Of<R> {
+        @SuppressWarnings("unchecked") // the constructor is that of `R`
+        default R result() {
+            return (R) Wrapping.create(getClass(), this);
         }
     }
 
-    public record OfAcknowledgement(RecordId first, int count, boolean reached, Optional<Receipts> receipts) {
-        public Acknowledgement result() {
-            return Wrapping.wrap(Acknowledgement.class, this);
-        }
-    }
+    public record OfHandling(RecordId id, List<ConsumerResult> consumers) implements Of<Handling> {}
 
-    public record OfReceipts(int stored, int active, List<String> missing) {
-        public Receipts result() {
-            return Wrapping.wrap(Receipts.class, this);
-        }
-    }
+    public record OfAcknowledgement(RecordId first, int count, boolean reached, Optional<Receipts> receipts)
+            implements Of<Acknowledgement> {}
 
-    public record OfReceivedRecord(RecordId id, String topic, byte[] payload, Instant time, String originKey) {
-        public ReceivedRecord result() {
-            return Wrapping.wrap(ReceivedRecord.class, this);
-        }
-    }
+    public record OfReceipts(int stored, int active, List<String> missing) implements Of<Receipts> {}
+
+    public record OfReceivedRecord(RecordId id, String topic, byte[] payload, Instant time, String originKey)
+            implements Of<ReceivedRecord> {}
 
     public record OfKeyValue(
             String key,
@@ -73,78 +67,51 @@ public final class Contents {
             Instant time,
             Optional<Instant> expires,
             boolean whileUp,
-            KeyAttributes attributes) {
-        public KeyValue result() {
-            return Wrapping.wrap(KeyValue.class, this);
-        }
-    }
+            KeyAttributes attributes)
+            implements Of<KeyValue> {}
 
-    public record OfKeyUsage(String key, boolean isPrefix, List<KeyUsage.Host> hosts) {
+    public record OfKeyUsage(String key, boolean isPrefix, List<KeyUsage.Host> hosts) implements Of<KeyUsage> {
         public OfKeyUsage {
             hosts = List.copyOf(hosts);
         }
-
-        public KeyUsage result() {
-            return Wrapping.wrap(KeyUsage.class, this);
-        }
     }
 
-    public record OfSkipped(List<String> keys, int count, boolean hasUnnamed) {
+    public record OfSkipped(List<String> keys, int count, boolean hasUnnamed) implements Of<RevertReport.Skipped> {
         public OfSkipped {
             keys = List.copyOf(keys);
-        }
-
-        public RevertReport.Skipped result() {
-            return Wrapping.wrap(RevertReport.Skipped.class, this);
         }
     }
 
     public record OfRevertReport(
-            RevertPlan plan, RevertReport.Skipped skipped, Optional<Acknowledgement> acknowledgement) {
-        public RevertReport result() {
-            return Wrapping.wrap(RevertReport.class, this);
-        }
-    }
+            RevertPlan plan, RevertReport.Skipped skipped, Optional<Acknowledgement> acknowledgement)
+            implements Of<RevertReport> {}
 
     public record OfSchemaReport(
             Acknowledgement acknowledgement,
             int checked,
             int unchecked,
             int invalid,
-            List<SchemaReport.Violation> violations) {
+            List<SchemaReport.Violation> violations)
+            implements Of<SchemaReport> {
         public OfSchemaReport {
             violations = List.copyOf(violations);
         }
-
-        public SchemaReport result() {
-            return Wrapping.wrap(SchemaReport.class, this);
-        }
     }
 
-    public record OfPurged(Acknowledgement acknowledgement, List<String> remainsIn) {
+    public record OfPurged(Acknowledgement acknowledgement, List<String> remainsIn) implements Of<Purged> {
         public OfPurged {
             remainsIn = List.copyOf(remainsIn);
-        }
-
-        public Purged result() {
-            return Wrapping.wrap(Purged.class, this);
         }
     }
 
     public record OfHistoryEntry(
-            KeyValue value, Optional<Author> author, String message, boolean followsGap, boolean isLost) {
-        public HistoryEntry result() {
-            return Wrapping.wrap(HistoryEntry.class, this);
-        }
-    }
+            KeyValue value, Optional<Author> author, String message, boolean followsGap, boolean isLost)
+            implements Of<HistoryEntry> {}
 
-    public record OfHistoryPage(List<HistoryEntry> entries, String next, Optional<Instant> begins) {
+    public record OfHistoryPage(List<HistoryEntry> entries, String next, Optional<Instant> begins)
+            implements Of<HistoryPage> {
         public OfHistoryPage {
             entries = List.copyOf(entries);
-        }
-
-        public HistoryPage result() {
-            return Wrapping.wrap(HistoryPage.class, this);
         }
     }
 
@@ -176,22 +143,16 @@ public final class Contents {
         }
     }
 
-    public record OfAccessResult(int members, Map<String, String> missing, boolean isRefused) {
+    public record OfAccessResult(int members, Map<String, String> missing, boolean isRefused)
+            implements Of<AccessResult> {
         public OfAccessResult {
             missing = Collections.unmodifiableMap(new TreeMap<>(missing));
-        }
-
-        public AccessResult result() {
-            return Wrapping.wrap(AccessResult.class, this);
         }
     }
 
     public record OfCheckState(
-            String id, String name, String kind, CheckStatus status, String notes, String output, String serviceId) {
-        public CheckState result() {
-            return Wrapping.wrap(CheckState.class, this);
-        }
-    }
+            String id, String name, String kind, CheckStatus status, String notes, String output, String serviceId)
+            implements Of<CheckState> {}
 
     public record OfCatalogMember(
             String name,
@@ -202,20 +163,14 @@ public final class Contents {
             Map<String, String> tags,
             boolean isAbsent,
             List<CheckState> checks,
-            Instant written) {
-        public CatalogMember result() {
-            return Wrapping.wrap(CatalogMember.class, this);
-        }
-    }
+            Instant written)
+            implements Of<CatalogMember> {}
 
     public record OfServiceInstance(
             CatalogMember member,
             ServiceDefinition definition,
             List<CheckState> checks,
             CheckStatus status,
-            Instant written) {
-        public ServiceInstance result() {
-            return Wrapping.wrap(ServiceInstance.class, this);
-        }
-    }
+            Instant written)
+            implements Of<ServiceInstance> {}
 }

@@ -3,6 +3,7 @@ package dev.rumor.client.internal;
 import com.google.protobuf.Message;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,6 +14,10 @@ public final class Wrapping {
     private static final ClassValue<Constructor<?>> CONSTRUCTORS = new ClassValue<>() {
         @Override
         protected Constructor<?> computeValue(Class<?> type) {
+            if (Contents.Of.class.isAssignableFrom(type)) {
+                ParameterizedType of = (ParameterizedType) type.getGenericInterfaces()[0];
+                return get((Class<?>) of.getActualTypeArguments()[0]);
+            }
             Constructor<?> only = type.getDeclaredConstructors()[0];
             only.setAccessible(true);
             return only;
@@ -24,8 +29,13 @@ public final class Wrapping {
     /// @param type has one constructor, which takes the content
     /// @throws IllegalArgumentException if the result refuses the content
     public static <C, R extends WrappedResult<C>> R wrap(Class<R> type, C content) {
+        return type.cast(create(type, content));
+    }
+
+    /// @param type the class of a result, or of its [Contents.Of]
+    static Object create(Class<?> type, Object content) {
         try {
-            return type.cast(CONSTRUCTORS.get(type).newInstance(content));
+            return CONSTRUCTORS.get(type).newInstance(content);
         } catch (ReflectiveOperationException e) {
             throw e instanceof InvocationTargetException && e.getCause() instanceof RuntimeException refusal
                     ? refusal
