@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +76,7 @@ public final class ConsumerStatus extends WrappedResult<ConsumersReply.Status> {
     }
 
     public State state() {
-        return ConsumerMessages.state(content.getState());
+        return Labels.parse(content.getState(), State.UNKNOWN);
     }
 
     /// The state for people, such as `stopped for 2 h`.

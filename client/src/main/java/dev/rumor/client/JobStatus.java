@@ -1,8 +1,8 @@
 package dev.rumor.client;
 
-import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.JobsReply;
 import java.time.Instant;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public final class JobStatus extends WrappedResult<JobsReply.Job> {
     }
 
     public ConsumerStatus.State state() {
-        return ConsumerMessages.state(content.getState());
+        return Labels.parse(content.getState(), ConsumerStatus.State.UNKNOWN);
     }
 
     /// The state for people, such as `failing: check: the command ended with exit code 1`.

@@ -119,10 +119,6 @@ public final class ConsumerMessages {
         return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
     }
 
-    public static ConsumerStatus.State state(String label) {
-        return Labels.parse(label, ConsumerStatus.State.UNKNOWN);
-    }
-
     public static ConsumerResult.State resultState(String label) {
         return Labels.parse(label, ConsumerResult.State.UNKNOWN);
     }

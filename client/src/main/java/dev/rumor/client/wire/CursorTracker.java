@@ -69,12 +69,6 @@ public final class CursorTracker {
         }
     }
 
-    /// @return the cursor after the record with this id
-    public String advance(String record) {
-        update(STEP + record);
-        return cursor();
-    }
-
     /// Moves behind the record with this id, and returns [#cursor] or [#cursorOrSuffix].
     public String pass(String origin, long number, boolean allowsSuffix) {
         if (pending.isEmpty() && whole.length() <= SHORT_CHARACTERS && replaceNumber(origin, number)) {

@@ -57,8 +57,9 @@ class CursorTrackerTest {
                 "grüße/n~000001/000000000005/0000000"
             })
     void anUnusualCursorChangesAsWithASuffix(String cursor) {
-        assertThat(new CursorTracker(cursor).pass("n~000001", 77, false))
-                .isEqualTo(new CursorTracker(cursor).advance(new RecordId("n~000001", 77).toString()));
+        CursorTracker bySuffix = new CursorTracker(cursor);
+        bySuffix.update(CursorTracker.STEP + new RecordId("n~000001", 77));
+        assertThat(new CursorTracker(cursor).pass("n~000001", 77, false)).isEqualTo(bySuffix.cursor());
     }
 
     /// Applies the steps one by one.

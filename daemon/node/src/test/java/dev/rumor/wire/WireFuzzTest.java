@@ -3,7 +3,6 @@ package dev.rumor.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.rumor.client.RecordId;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -61,8 +60,7 @@ class WireFuzzTest {
         String text = new String(cursor, StandardCharsets.UTF_8);
         try {
             // The tracker adds a valid checksum.
-            Map<Origin, Long> numbers =
-                    codec.decode(new CursorTracker(text).advance(new RecordId("n1~000007", 7).toString()));
+            Map<Origin, Long> numbers = codec.decode(new CursorTracker(text).pass("n1~000007", 7, false));
             assertThat(codec.decode(codec.encode(numbers))).isEqualTo(numbers);
         } catch (MalformedException invalid) {
             assertThat(invalid.getMessage()).isNotBlank();

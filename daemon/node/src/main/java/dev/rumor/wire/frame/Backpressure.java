@@ -26,11 +26,6 @@ public final class Backpressure {
         this.loop = loop;
     }
 
-    /// Never pauses.
-    public static Backpressure unlimited() {
-        return new Backpressure(() -> 0, 0, Runnable::run);
-    }
-
     public boolean isPaused() {
         return paused;
     }

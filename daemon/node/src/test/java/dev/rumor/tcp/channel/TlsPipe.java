@@ -37,7 +37,8 @@ public final class TlsPipe {
             each.config().setAllocator(new UnpooledByteBufAllocator(false));
             AuthenticationHandler.addTo(each, security, each == receiver, Runnable::run);
         }
-        receiver.pipeline().addLast(new Framing.Decoder(Framing.MAX_FRAME_BYTES, Backpressure.unlimited()));
+        receiver.pipeline()
+                .addLast(new Framing.Decoder(Framing.MAX_FRAME_BYTES, new Backpressure(() -> 0, 0, Runnable::run)));
         while (!sender.outboundMessages().isEmpty()) {
             transfer(sender, receiver);
             transfer(receiver, sender);

@@ -114,7 +114,7 @@ class ConnectionFuzzTest implements PeerHandler.Events {
 
     private void connect(byte[] bytes, SplittableRandom source) {
         random = source;
-        framing = new Framing.Decoder(Framing.MAX_FRAME_BYTES, Backpressure.unlimited());
+        framing = new Framing.Decoder(Framing.MAX_FRAME_BYTES, new Backpressure(() -> 0, 0, Runnable::run));
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.config().setAllocator(buffers);
         channel.pipeline().addLast(TestDetector.withoutSecurity(this::peer, this::client, drops));
@@ -136,7 +136,8 @@ class ConnectionFuzzTest implements PeerHandler.Events {
     }
 
     private void peer(Channel channel) {
-        PeerConnection connection = new PeerConnection(1, channel, null, limits, Backpressure.unlimited());
+        PeerConnection connection =
+                new PeerConnection(1, channel, null, limits, new Backpressure(() -> 0, 0, Runnable::run));
         framing = connection.framing();
         channel.pipeline().addLast(framing, new PeerHandler(connection, this, drops, log));
     }

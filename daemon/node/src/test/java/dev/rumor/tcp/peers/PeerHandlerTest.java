@@ -21,8 +21,8 @@ class PeerHandlerTest {
     private final List<String> events = new ArrayList<>();
     private final DropCounter drops = new DropCounter(new RateLimitedLog(message -> {}, System::nanoTime));
     private final EmbeddedChannel channel = new EmbeddedChannel();
-    private final PeerConnection connection =
-            new PeerConnection(1, channel, null, new ConnectionLimits(1, 1 << 20, drops), Backpressure.unlimited());
+    private final PeerConnection connection = new PeerConnection(
+            1, channel, null, new ConnectionLimits(1, 1 << 20, drops), new Backpressure(() -> 0, 0, Runnable::run));
 
     PeerHandlerTest() {
         channel.pipeline()

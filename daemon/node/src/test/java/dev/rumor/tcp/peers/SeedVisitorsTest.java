@@ -52,6 +52,6 @@ class SeedVisitorsTest {
     }
 
     private PeerConnection connection() {
-        return new PeerConnection(1, new EmbeddedChannel(), null, limits, Backpressure.unlimited());
+        return new PeerConnection(1, new EmbeddedChannel(), null, limits, new Backpressure(() -> 0, 0, Runnable::run));
     }
 }

@@ -3,7 +3,6 @@ package dev.rumor.wire.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.client.RecordId;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -41,7 +40,7 @@ class CursorCodecTest {
     }
 
     private static String after(String cursor, Origin origin, long number) {
-        return new CursorTracker(cursor).advance(new RecordId(origin.toString(), number).toString());
+        return new CursorTracker(cursor).pass(origin.toString(), number, false);
     }
 
     @Test
@@ -61,11 +60,11 @@ class CursorCodecTest {
     void theClientComputesTheCursorAfterEachRecord() throws MalformedException {
         CursorTracker tracker = new CursorTracker(codec.encode(cursor));
         Origin added = new Origin("web-1", 1);
-        assertThat(codec.decode(tracker.advance(new RecordId(WEB.toString(), Position.MAX_NUMBER).toString())))
+        assertThat(codec.decode(tracker.pass(WEB.toString(), Position.MAX_NUMBER, false)))
                 .isEqualTo(Map.of(WEB, Position.MAX_NUMBER, OTHER, 0L));
-        assertThat(codec.decode(tracker.advance(new RecordId(added.toString(), 5).toString())))
+        assertThat(codec.decode(tracker.pass(added.toString(), 5, false)))
                 .isEqualTo(Map.of(WEB, Position.MAX_NUMBER, OTHER, 0L, added, 5L));
-        assertThat(codec.decode(tracker.advance(new RecordId(added.toString(), 6).toString())))
+        assertThat(codec.decode(tracker.pass(added.toString(), 6, false)))
                 .isEqualTo(Map.of(WEB, Position.MAX_NUMBER, OTHER, 0L, added, 6L));
     }
 
@@ -119,7 +118,7 @@ class CursorCodecTest {
     void invalidPartsWithAValidChecksumAreRefused() {
         assertThatThrownBy(() -> codec.decode(after(codec.encode(cursor), WEB, Position.MAX_NUMBER + 1)))
                 .hasMessage("invalid cursor: '" + Long.toString(1L << 62, 36) + "' is not a record number");
-        String unknown = new CursorTracker("default/0000000").advance(new RecordId("web 1~000001", 1).toString());
+        String unknown = new CursorTracker("default/0000000").pass("web 1~000001", 1, false);
         assertThatThrownBy(() -> codec.decode(unknown))
                 .hasMessage("invalid cursor: an origin is the name of a node, a tilde and six digits, not"
                         + " 'web 1~000001'");
