@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceDefinition {
 
     /// Never changed after the constructor of the definition has received it.
-    private static final class Fields {
+    private static final class Fields implements Cloneable {
         String name = "";
         int port;
         String id = "";
@@ -32,6 +32,15 @@ public final class ServiceDefinition {
         int warningWeight = 1;
         boolean tagOverride;
         List<CheckDefinition> checks = List.of();
+
+        @Override
+        protected Fields clone() {
+            try {
+                return (Fields) super.clone();
+            } catch (CloneNotSupportedException impossible) {
+                throw new AssertionError(impossible);
+            }
+        }
     }
 
     private final Fields fields;
@@ -157,18 +166,7 @@ public final class ServiceDefinition {
     }
 
     private ServiceDefinition with(Consumer<Fields> change) {
-        Fields copy = new Fields();
-        copy.name = fields.name;
-        copy.port = fields.port;
-        copy.id = fields.id;
-        copy.address = fields.address;
-        copy.taggedAddresses = fields.taggedAddresses;
-        copy.tags = fields.tags;
-        copy.meta = fields.meta;
-        copy.weight = fields.weight;
-        copy.warningWeight = fields.warningWeight;
-        copy.tagOverride = fields.tagOverride;
-        copy.checks = fields.checks;
+        Fields copy = fields.clone();
         change.accept(copy);
         return new ServiceDefinition(copy);
     }

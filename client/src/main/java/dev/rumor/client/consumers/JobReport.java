@@ -65,11 +65,6 @@ public record JobReport(
         }
     }
 
-    /// For an idle job without turns.
-    public JobReport(String file, String directory, List<String> prefixes, List<String> signers, Result result) {
-        this(false, file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE);
-    }
-
     public static JobReport ofWatch(String prefix, Result result) {
         return new JobReport(true, "", "", List.of(prefix), List.of(), result, Optional.empty(), Activity.IDLE);
     }

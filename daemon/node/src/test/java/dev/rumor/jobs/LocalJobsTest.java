@@ -64,7 +64,15 @@ class LocalJobsTest {
     }
 
     private static JobReport report(String name, Result result) {
-        return new JobReport("/jobs/" + name + ".toml", "/etc/" + name, List.of("web/"), List.of(), result);
+        return new JobReport(
+                false,
+                "/jobs/" + name + ".toml",
+                "/etc/" + name,
+                List.of("web/"),
+                List.of(),
+                result,
+                Optional.empty(),
+                JobReport.Activity.IDLE);
     }
 
     private JobConnection connect(String name, Rights rights, JobReport report) {
@@ -157,7 +165,18 @@ class LocalJobsTest {
         silent.close("", true);
 
         Result cannotRun = Result.of("", "no tag");
-        connect("web", PROXY, new JobReport("/jobs/web.toml", "/etc/web", List.of(), List.of(), cannotRun));
+        connect(
+                "web",
+                PROXY,
+                new JobReport(
+                        false,
+                        "/jobs/web.toml",
+                        "/etc/web",
+                        List.of(),
+                        List.of(),
+                        cannotRun,
+                        Optional.empty(),
+                        JobReport.Activity.IDLE));
         assertThat(states()).containsExactly("failing: no tag");
         assertThat(jobs.stopped()).containsExactly(new JobWatch("web", List.of("web/"), true));
     }
@@ -199,7 +218,18 @@ class LocalJobsTest {
         List.of("kept", "invalid", "moved", "gone")
                 .forEach(name -> run(name, PROXY).close("", true));
         run("foreign", rights("other", "get web/")).close("", true);
-        connect("elsewhere", PROXY, new JobReport("/jobs/sub/a.toml", "/a", List.of(), List.of(), APPLIED))
+        connect(
+                        "elsewhere",
+                        PROXY,
+                        new JobReport(
+                                false,
+                                "/jobs/sub/a.toml",
+                                "/a",
+                                List.of(),
+                                List.of(),
+                                APPLIED,
+                                Optional.empty(),
+                                JobReport.Activity.IDLE))
                 .close("", true);
         JobConnection running = run("running", PROXY);
         JobFiles files = new JobFiles(

@@ -23,7 +23,15 @@ class JobResultsTest {
     private JobReport.Result sent;
 
     private final JobResults results = new JobResults(
-            new JobReport("/jobs/web.toml", "/web", List.of("web/"), List.of(), JobReport.Result.NONE),
+            new JobReport(
+                    false,
+                    "/jobs/web.toml",
+                    "/web",
+                    List.of("web/"),
+                    List.of(),
+                    JobReport.Result.NONE,
+                    Optional.empty(),
+                    JobReport.Activity.IDLE),
             report -> sent = report.result());
 
     private static KeyState state(String cursor, String... keys) {
