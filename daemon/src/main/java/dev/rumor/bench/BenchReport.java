@@ -148,7 +148,7 @@ public final class BenchReport {
                                         json(rounds, round -> round.reference().get(each)))
                                 .put("ratio", json(rounds, round -> ratio(round, each))));
             }
-            json.put(load.key(), figures);
+            json.put(load.label(), figures);
         }
         return json;
     }
@@ -158,7 +158,7 @@ public final class BenchReport {
                 .put("nodes", plan.nodes())
                 .put("payload_bytes", plan.payload())
                 .put("rate", plan.rate())
-                .put("loads", plan.loads().stream().map(LoadType::key).toList())
+                .put("loads", plan.loads().stream().map(LoadType::label).toList())
                 .put("disk", plan.disk())
                 .put("processes", plan.processes())
                 .put("backlog_records", plan.backlog())

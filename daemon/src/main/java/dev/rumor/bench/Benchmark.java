@@ -66,7 +66,7 @@ public final class Benchmark {
             measureKeys(round, name + ": keys, ");
         }
         if (plan.loads().contains(LoadType.IDLE)) {
-            progress.accept(name + ": " + LoadType.IDLE.key() + remainingTime());
+            progress.accept(name + ": " + LoadType.IDLE.label() + remainingTime());
             Round measured = new IdleDaemon(processes).measure(plan);
             round.rumor().putAll(measured.rumor());
             round.reference().putAll(measured.reference());

@@ -1,9 +1,9 @@
 package dev.rumor.bench;
 
-import java.util.Locale;
+import dev.rumor.client.Labelled;
 
 /// The load during a measurement.
-public enum LoadType {
+public enum LoadType implements Labelled {
     /// Records at a fixed rate, each from a random member.
     PACED("netty", "BARE NETTY"),
     /// A cluster without new records.
@@ -31,11 +31,6 @@ public enum LoadType {
     }
 
     public String option() {
-        return key().replace('_', '-');
-    }
-
-    /// The name of the load in JSON.
-    public String key() {
-        return name().toLowerCase(Locale.ROOT);
+        return label().replace('_', '-');
     }
 }

@@ -31,8 +31,7 @@ class DocumentationTest {
     private static final Stdio SILENT =
             Stdio.of(InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
 
-    private static final Set<String> UPGRADE_PAGES =
-            Set.of("docs/guides/upgrading.md");
+    private static final Set<String> UPGRADE_PAGES = Set.of("docs/guides/upgrading.md");
 
     /// Matches "release 0.2" and "members of 0.3", but neither "0.2 ms" nor a complete version such as "0.4.0".
     private static final Pattern RELEASE = Pattern.compile(

@@ -147,7 +147,8 @@ public final class RolloutMonitor {
                 "rollout " + now.id() + " of '" + now.values().getFirst().key() + "'"
                         + ShortList.more(others) + ": "
                         + now.phase().name().toLowerCase(Locale.ROOT) + " in stage " + (now.stage() + 1) + " of "
-                        + now.stages().size() + (now.reason().isEmpty() ? "" : "; " + now.reason().text()));
+                        + now.stages().size()
+                        + (now.reason().isEmpty() ? "" : "; " + now.reason().text()));
         if (now.phase() == Phase.FAILED || now.phase() == Phase.PAUSED) {
             log.warn("{}", text);
         } else {

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
-import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.ReservedPorts;
 import java.io.IOException;
@@ -91,7 +90,7 @@ class DurableRumorTest {
         node.ready().join();
         node.subscribe(ReadOptions.start(), each -> {
             if (each instanceof ReadEvent.Received received) {
-records.add(received.record().text().orElseThrow());
+                records.add(received.record().text().orElseThrow());
             }
         });
         await().until(() -> records.size() == count);

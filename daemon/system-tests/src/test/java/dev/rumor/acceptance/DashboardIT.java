@@ -1,6 +1,5 @@
 package dev.rumor.acceptance;
 
-import dev.rumor.node.AssembledNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +23,7 @@ import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;

@@ -78,14 +78,18 @@ public final class RolloutJson {
 
     public static JsonObject status(RolloutReport report, HiddenValues hidden) {
         return summary(report, hidden)
-                .put("hosts", report.hosts().stream().map(host -> host(host, hidden)).toList());
+                .put(
+                        "hosts",
+                        report.hosts().stream().map(host -> host(host, hidden)).toList());
     }
 
     public static JsonObject withValues(RolloutReport report, HiddenValues hidden) {
         return status(report, hidden)
                 .put(
                         "changes",
-                        report.changes().stream().map(change -> hidden.filter(change(change))).toList());
+                        report.changes().stream()
+                                .map(change -> hidden.filter(change(change)))
+                                .toList());
     }
 
     /// Has no `rollout` if no value differs.
@@ -96,7 +100,10 @@ public final class RolloutJson {
                 .put("unchanged", result.unchanged())
                 .put(
                         "previous",
-                        result.previous().stream().map(JsonFormat::value).map(hidden::filter).toList());
+                        result.previous().stream()
+                                .map(JsonFormat::value)
+                                .map(hidden::filter)
+                                .toList());
         json.put("warnings", result.warnings());
         result.rollout().ifPresent(report -> json.put("rollout", withValues(report, hidden)));
         return json;

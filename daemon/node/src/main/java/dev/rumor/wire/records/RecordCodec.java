@@ -108,17 +108,6 @@ public final class RecordCodec {
         return bytes;
     }
 
-    /// Decodes the record with index `k`.
-    ///
-    /// @throws MalformedException if the origin has encoded an invalid record
-    public static StoredRecord decode(Run run, int k) throws MalformedException {
-        int offset = 0;
-        for (int before = 0; before < k; before++) {
-            offset += run.length(before);
-        }
-        return decode(run, k, offset);
-    }
-
     /// Returns the records that readers receive. Skips invalid records, and records of other kinds than
     /// [StoredRecord#DATA].
     public static List<StoredRecord> readableRecords(Run run) {
@@ -180,7 +169,7 @@ public final class RecordCodec {
     }
 
     /// @param offset the start of the record in the bytes of the run
-    static StoredRecord decode(Run run, int k, int offset) throws MalformedException {
+    public static StoredRecord decode(Run run, int k, int offset) throws MalformedException {
         long number = run.first() + k;
         try {
             Record record = ProtobufCodec.parse(

@@ -18,6 +18,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientSide;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Handling;
@@ -105,22 +106,7 @@ class ReplyTest {
                 Optional.of(new RecordRange(ID, ID.number() + 3)),
                 true);
         Member member = ClusterResults.member("web-1", "active", "self", true, TIME, List.of("10.0.0.1:7400"), "0.1.0");
-        Status status = ClusterResults.status(
-                "web-1",
-                "rumor",
-                ORIGIN,
-                48,
-                4800,
-                List.of(ClusterResults.log(ORIGIN, ID.number(), ID.number() + 48, ID.number() + 40)),
-                2,
-                1,
-                ClusterResults.limits(1 << 20, 256 << 20, 512 << 20),
-                "0.1.0",
-                true,
-                ClusterResults.health(
-                        true, Optional.empty(), Map.of(), Map.of(), ClusterResults.keys(1, 2, 3, 4, 5, 6, "db", "")),
-                List.of(),
-                List.of("seed"));
+        Status status = sampleStatus();
         KeyValue value = new Contents.OfKeyValue(
                         "k", new byte[] {'v'}, ID, TIME, Optional.of(TIME), true, KeyAttributes.NONE)
                 .result();
@@ -169,14 +155,7 @@ class ReplyTest {
                 new Reply.Service(13, true),
                 new Reply.Catalog(14, catalog()),
                 result(17, ClusterOperations.DIAGNOSIS, new Session.Diagnosed(diagnosis(member), Optional.empty())),
-                result(
-                        70,
-                        ClusterOperations.DOCTOR,
-                        DiagnosisResults.report(
-                                List.of(DiagnosisResults.finding(
-                                        Finding.Severity.CRITICAL, "disk", "db", "full", "free space")),
-                                3,
-                                2)),
+                result(70, ClusterOperations.DOCTOR, doctorReport()),
                 new Reply.Backup(60, backupPart()),
                 new Reply.Purged(
                         61,
@@ -371,6 +350,30 @@ class ReplyTest {
                         false)
                 .result();
         return new Contents.OfHistoryPage(List.of(entry), "next", Optional.of(TIME)).result();
+    }
+
+    private static Status sampleStatus() {
+        return ClusterResults.status(
+                "web-1",
+                "rumor",
+                ORIGIN,
+                48,
+                4800,
+                List.of(ClusterResults.log(ORIGIN, ID.number(), ID.number() + 48, ID.number() + 40)),
+                2,
+                1,
+                ClusterResults.limits(1 << 20, 256 << 20, 512 << 20),
+                "0.1.0",
+                true,
+                ClusterResults.health(
+                        true, Optional.empty(), Map.of(), Map.of(), ClusterResults.keys(1, 2, 3, 4, 5, 6, "db", "")),
+                List.of(),
+                List.of("seed"));
+    }
+
+    private static DoctorReport doctorReport() {
+        return DiagnosisResults.report(
+                List.of(DiagnosisResults.finding(Finding.Severity.CRITICAL, "disk", "db", "full", "free space")), 3, 2);
     }
 
     private static RevertReport reverted() {

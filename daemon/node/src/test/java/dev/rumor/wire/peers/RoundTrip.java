@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Decodes bytes, encodes the result, and decodes it again. Both results must be equal. For invalid bytes, the
 /// decoder must report an error.
@@ -41,13 +42,17 @@ public final class RoundTrip {
         return message;
     }
 
+    public static StoredRecord record(Run run, int k) throws MalformedException {
+        return RecordCodec.decode(run, k, IntStream.range(0, k).map(run::length).sum());
+    }
+
     /// Checks that [RecordCodec#readableRecords] returns the same records as decoding them one by one.
     public static void checkRun(Run run) {
         assertThat(RunCodec.verify(run)).isTrue();
         List<StoredRecord> readable = new ArrayList<>();
         for (int k = 0; k < run.count(); k++) {
             try {
-                StoredRecord record = RecordCodec.decode(run, k);
+                StoredRecord record = record(run, k);
                 if (record.kind() == StoredRecord.DATA) {
                     readable.add(record);
                 }

@@ -11,6 +11,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.SampleMessages;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.peers.RoundTrip;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -39,9 +40,9 @@ class RunCodecTest {
         assertThat(encoded.count()).isEqualTo(3);
         assertThat(encoded.first()).isEqualTo(70);
         assertThat(encoded.previous()).isEqualTo(PREVIOUS);
-        assertThat(text(RecordCodec.decode(encoded, 0))).isEqualTo(ORIGIN.recordId(70) + " a: one");
-        assertThat(text(RecordCodec.decode(encoded, 1))).isEqualTo(ORIGIN.recordId(71) + " : ");
-        assertThat(text(RecordCodec.decode(encoded, 2))).isEqualTo(ORIGIN.recordId(72) + " b: three");
+        assertThat(text(RoundTrip.record(encoded, 0))).isEqualTo(ORIGIN.recordId(70) + " a: one");
+        assertThat(text(RoundTrip.record(encoded, 1))).isEqualTo(ORIGIN.recordId(71) + " : ");
+        assertThat(text(RoundTrip.record(encoded, 2))).isEqualTo(ORIGIN.recordId(72) + " b: three");
         assertThat(encoded.length(1)).as("an empty record takes no bytes").isZero();
     }
 
@@ -52,8 +53,8 @@ class RunCodecTest {
     @Test
     void eachRecordHasItsOwnTime() throws MalformedException {
         Run encoded = encode(40, 1_763_600_000_124L << 16, new byte[0], new byte[0]);
-        assertThat(RecordCodec.decode(encoded, 0).timeMillis()).isEqualTo(1_763_600_000_123L);
-        assertThat(RecordCodec.decode(encoded, 1).timeMillis()).isEqualTo(1_763_600_000_124L);
+        assertThat(RoundTrip.record(encoded, 0).timeMillis()).isEqualTo(1_763_600_000_123L);
+        assertThat(RoundTrip.record(encoded, 1).timeMillis()).isEqualTo(1_763_600_000_124L);
     }
 
     @Test
@@ -64,7 +65,7 @@ class RunCodecTest {
         assertThat(RecordCodec.readableRecords(encoded))
                 .extracting(StoredRecord::number)
                 .containsExactly(101L, 104L);
-        assertThatThrownBy(() -> RecordCodec.decode(encoded, 1))
+        assertThatThrownBy(() -> RoundTrip.record(encoded, 1))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining(ORIGIN.recordId(102) + " is not a valid record");
     }

@@ -47,7 +47,9 @@ public record Explanation(Reason reason, Optional<ClientAction> promotion, boole
     void encodeFields(Encoder encoder) {
         reason.encodeDivision(encoder);
         Optional<Attributes.Author> author = promotion.flatMap(ClientAction::author);
-        encoder.number(hasMissedRead ? 1 : 0).number(promotion.isPresent() ? 1 : 0).number(author.isPresent() ? 1 : 0);
+        encoder.number(hasMissedRead ? 1 : 0)
+                .number(promotion.isPresent() ? 1 : 0)
+                .number(author.isPresent() ? 1 : 0);
         author.ifPresent(each -> encoder.text(each.name()).number(each.isVerified() ? 1 : 0));
     }
 

@@ -62,7 +62,8 @@ record RolloutNote(
     }
 
     RolloutNote withGates(List<String> newGates, List<String> newFailing) {
-        return new RolloutNote(step, reason, newGates, newFailing, tested, hasReceived, unneeded, hasStoppedJob, restart);
+        return new RolloutNote(
+                step, reason, newGates, newFailing, tested, hasReceived, unneeded, hasStoppedJob, restart);
     }
 
     RolloutNote withRestart(Progress progress) {

@@ -108,8 +108,7 @@ final class RolloutTally {
             }
         } else if (report != null && phase == HostPhase.SOAKING && end == null) {
             reason = Reason.of(report.restart().text);
-            restarts.computeIfAbsent(report.restart(), any -> new ArrayList<>())
-                    .add(name);
+            restarts.computeIfAbsent(report.restart(), any -> new ArrayList<>()).add(name);
         }
         jobs.add(phase == HostPhase.HEALTHY || phase == HostPhase.SOAKING ? report : null);
         hosts.add(new HostProgress(target.origin(), target.stage(), target.hasGates(), phase, reason, role));
@@ -127,19 +126,19 @@ final class RolloutTally {
                     : report.failing().isEmpty() ? HostPhase.HEALTHY : HostPhase.SOAKING;
         }
         // The soak time of a member whose job takes turns begins later.
-        boolean takesTurns =
-                report != null && report.restart() != Progress.NONE && rollout.isReporter(target.origin());
+        boolean takesTurns = report != null && report.restart() != Progress.NONE && rollout.isReporter(target.origin());
         return isLate() && !takesTurns ? HostPhase.SILENT : HostPhase.SOAKING;
     }
 
     private static Reason remark(Role role) {
-        return Reason.of(switch (role) {
-            case MEMBER, USER, UNKNOWN -> "";
-            case ABSENT -> "not awaited, because it was absent at the start";
-            case MAINTENANCE -> "not awaited, because it was in maintenance";
-            case LEFT -> "not awaited, because it has left the cluster";
-            case STOPPED -> "not awaited, because one of its jobs has stopped";
-        });
+        return Reason.of(
+                switch (role) {
+                    case MEMBER, USER, UNKNOWN -> "";
+                    case ABSENT -> "not awaited, because it was absent at the start";
+                    case MAINTENANCE -> "not awaited, because it was in maintenance";
+                    case LEFT -> "not awaited, because it has left the cluster";
+                    case STOPPED -> "not awaited, because one of its jobs has stopped";
+                });
     }
 
     private boolean isLate() {

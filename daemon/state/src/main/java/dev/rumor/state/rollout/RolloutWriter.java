@@ -109,7 +109,8 @@ final class RolloutWriter {
                 write(undo, Attributes.NONE);
             }
         } else if (note != null && note.step() == RolloutNote.Step.GATE_FAILED) {
-            write(tally(rollout).end(RolloutEnd.Cause.FAILED, Explanation.of(note.reason().ofMember(own.name()))));
+            write(tally(rollout)
+                    .end(RolloutEnd.Cause.FAILED, Explanation.of(note.reason().ofMember(own.name()))));
         } else if (conflicts.containsKey(rollout.id)
                 || cause == RolloutEnd.Cause.COMPLETED && rollout.hasLostToEarlierWrite(index.all())) {
             if (isAdvancer || own.equals(conflicts.get(rollout.id)) || hasTurn(rollout.id, own)) {

@@ -34,16 +34,25 @@ class RolloutReasonsTest {
     }
 
     private static RolloutEnd copy(Explanation explanation, HostProgress... hosts) {
-        return RolloutEnd.decode(RolloutEnd.of(explanation, List.of(hosts), new BitSet(), new BitSet(), Map.of()).encode());
+        return RolloutEnd.decode(RolloutEnd.of(explanation, List.of(hosts), new BitSet(), new BitSet(), Map.of())
+                .encode());
     }
 
     private static RolloutNote noteOfRelease07(Step step, String text) throws InvalidStateException {
-        Encoder note = Encoder.begin(Format.TAGGED).number(1).text("r").number(step.ordinal()).text(text);
-        return RolloutNote.decode(note.number(0).number(0).bytes(new byte[0]).number(0).toBytes()).get("r");
+        Encoder note = Encoder.begin(Format.TAGGED)
+                .number(1)
+                .text("r")
+                .number(step.ordinal())
+                .text(text);
+        return RolloutNote.decode(
+                        note.number(0).number(0).bytes(new byte[0]).number(0).toBytes())
+                .get("r");
     }
 
     private static Explanation endOfRelease07(String text) {
-        return RolloutEnd.decode(new Encoder().text(text).bytes(new byte[0]).number(0).toBytes()).explanation();
+        return RolloutEnd.decode(
+                        new Encoder().text(text).bytes(new byte[0]).number(0).toBytes())
+                .explanation();
     }
 
     @ParameterizedTest
@@ -52,11 +61,13 @@ class RolloutReasonsTest {
         the job 'a' failed: b'  | the job 'c' failed: secret
         \uD83D\uDE00 failed     | \uD83D\uDE00
         """)
-    void the_wording_does_not_decide_where_the_output_begins(String summary, String output) throws InvalidStateException {
+    void the_wording_does_not_decide_where_the_output_begins(String summary, String output)
+            throws InvalidStateException {
         Reason reason = new Reason(summary, output);
         HostProgress host = new HostProgress(new Origin("b", 1), 0, true, HostPhase.FAILED, reason, Role.USER);
 
-        assertThat(copy(RolloutNote.failed(reason, List.of("gate"), true)).reason()).isEqualTo(reason);
+        assertThat(copy(RolloutNote.failed(reason, List.of("gate"), true)).reason())
+                .isEqualTo(reason);
         assertThat(copy(Explanation.of(reason)).explanation().reason()).isEqualTo(reason);
         assertThat(copy(Explanation.NONE, host).failures()).containsExactly(Map.entry("b", reason));
     }

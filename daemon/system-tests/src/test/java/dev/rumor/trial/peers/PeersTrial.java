@@ -184,7 +184,7 @@ public final class PeersTrial implements Callable<Integer> {
             String step = round > 0 ? "round " + round + " of " + rounds : "warm-up";
             spec.commandLine()
                     .getErr()
-                    .printf("%d members, %s: %s%n", nodes, loads.getFirst().type.key(), step);
+                    .printf("%d members, %s: %s%n", nodes, loads.getFirst().type.label(), step);
             for (Peer peer : shuffledPeers(round)) {
                 if (peer == Peer.RUMOR_FULL_LOG && loads.contains(PACED)) {
                     continue; // only a flood reuses the files of the log
@@ -281,7 +281,7 @@ public final class PeersTrial implements Callable<Integer> {
     }
 
     private void add(Peer peer, Load load, String label, double figure) {
-        rows.computeIfAbsent(load.type.key() + " " + load.payload + " B: " + label, any -> new LinkedHashMap<>())
+        rows.computeIfAbsent(load.type.label() + " " + load.payload + " B: " + label, any -> new LinkedHashMap<>())
                 .computeIfAbsent(peer, any -> new ArrayList<>())
                 .add(figure);
     }

@@ -147,7 +147,9 @@ final class RolloutPrinter {
                     .filter(host -> !known.contains(host))
                     .limit(Math.max(0, named - earlier))
                     .forEach(host -> lines.add("  " + host.name() + " " + state.label()
-                            + (host.reason().isEmpty() ? "" : ": " + hidden.reason(host.reason(), host.reasonWithoutOutput()))));
+                            + (host.reason().isEmpty()
+                                    ? ""
+                                    : ": " + hidden.reason(host.reason(), host.reasonWithoutOutput()))));
             if (hosts.size() > named && (earlier <= named || STEPS * hosts.size() / total > STEPS * earlier / total)) {
                 lines.add("  " + Quantity.number(hosts.size()) + " of " + Quantity.number(total) + " " + state.label());
             }

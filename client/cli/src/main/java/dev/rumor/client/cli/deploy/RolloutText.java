@@ -96,7 +96,8 @@ final class RolloutText {
         String label = report.state().label();
         String reason = hidden.reason(report.reason(), report.reasonWithoutOutput());
         return report.actions().stream()
-                .filter(each -> each.kind() == RolloutAction.Kind.ABORT && report.state() == RolloutReport.State.ABORTED)
+                .filter(each ->
+                        each.kind() == RolloutAction.Kind.ABORT && report.state() == RolloutReport.State.ABORTED)
                 .flatMap(each -> each.author().stream())
                 .findFirst()
                 .map(author -> label + " by " + author)

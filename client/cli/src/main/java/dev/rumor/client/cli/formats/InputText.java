@@ -2,7 +2,6 @@ package dev.rumor.client.cli.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.text.InvalidTextException;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
