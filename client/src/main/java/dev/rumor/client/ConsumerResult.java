@@ -1,7 +1,7 @@
 package dev.rumor.client;
 
-import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.WrappedResult;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.HandlingReply;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -44,7 +44,7 @@ public final class ConsumerResult extends WrappedResult<HandlingReply.Result> {
 
     ConsumerResult(HandlingReply.Result content) {
         super(content);
-        this.state = ConsumerMessages.resultState(content.getState());
+        this.state = Labels.parse(content.getState(), State.UNKNOWN);
     }
 
     /// Empty in a result that concerns the whole wait, for example because the daemon may not know all consumers.

@@ -1,5 +1,6 @@
 package dev.rumor.services.checks;
 
+import static dev.rumor.client.CheckStatus.CRITICAL;
 import static dev.rumor.client.CheckStatus.PASSING;
 import static dev.rumor.services.checks.CheckedServers.LOOPBACK;
 import static dev.rumor.services.checks.CheckedServers.OK;
@@ -44,7 +45,8 @@ class CheckAttemptsTest {
 
         servers.policy.declareOwnPort(new InetSocketAddress(LOOPBACK, port));
         assertThat(servers.run(check))
-                .isEqualTo(Result.critical("a check must not connect to a port of the daemon itself: " + port));
+                .isEqualTo(new Result(
+                        CRITICAL, "a check must not connect to a port of the daemon itself: " + port, "", true));
     }
 
     @Test

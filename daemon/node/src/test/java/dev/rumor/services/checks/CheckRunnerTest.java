@@ -182,7 +182,7 @@ class CheckRunnerTest {
         String refusal = "allow it with --check-networks 10.0.0.0/24";
         for (String output : List.of("unknown name", refusal, "unknown name", refusal + ",10.0.1.0/24")) {
             advance(1);
-            attempts.remove().accept(Result.critical(output));
+            attempts.remove().accept(new Result(CRITICAL, output, "", output.startsWith(refusal)));
         }
         assertThat(changes).map(CheckState::output).containsExactly("unknown name", refusal);
     }
