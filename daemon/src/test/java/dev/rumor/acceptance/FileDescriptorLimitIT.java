@@ -46,9 +46,10 @@ class FileDescriptorLimitIT {
         }
     }
 
+    /// A file that the node saves just after its start can cause a warning of its own.
     private static long warnings(Program daemon) {
         return daemon.errorLines().stream()
-                .filter(line -> line.contains("Too many open files"))
+                .filter(line -> line.contains("cannot accept connections") && line.contains("Too many open files"))
                 .count();
     }
 }

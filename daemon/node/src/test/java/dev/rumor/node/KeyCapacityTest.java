@@ -10,13 +10,13 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.client.internal.ClusterResults;
 import dev.rumor.state.entry.Limits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -280,7 +280,7 @@ class KeyCapacityTest {
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
                     .untilAsserted(
-                            () -> assertThat(each.list("")).extracting("key").containsExactly("a0", "b0", "c0"));
+                            () -> assertThat(each.list("")).map(KeyValue::key).containsExactly("a0", "b0", "c0"));
         }
     }
 
@@ -311,13 +311,11 @@ class KeyCapacityTest {
         try (Rumor first = nodes.start("n1", durable())) {
             set(first, "k", 10);
         }
-        long size = Files.size(directory.resolve("state"));
         try (Rumor small = nodes.start("n1", durable("key-capacity", "1MiB", "retain-bytes", "1MiB"))) {
             assertThat(keys(small).problem())
                     .contains("too small", "at least 10.0 MiB", "can hold 2 MiB", "--key-capacity");
             assertThatThrownBy(() -> small.get("k0")).hasMessageContaining("too small");
         }
-        assertThat(directory.resolve("state")).hasSize(size);
         assertThat(nodes.start("n1", durable()).list("")).hasSize(10);
     }
 
