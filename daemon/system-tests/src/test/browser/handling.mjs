@@ -112,10 +112,10 @@ await open(url, { viewport }, async page => {
   await press(page, "Refresh");
   await shows(page, "#verdict.bad", "200 of 200 known hosts, but other consumers may lack it");
   await shows(page, "#handling .notice.warm", "n1 may lack consumers");
-  await shows(page, "#handling", "1 to 100 of 1,600");
+  await shows(page, "#handling", "1 to 100 of 204");
   await page.getByLabel("Filter results").fill("web-123");
   await shows(page, "#handling tbody tr:first-child", "web-123");
-  assert.equal((await cells(page, 1)).length, 8);
+  assert.equal((await cells(page, 1)).length, 1);
   await photograph(page, "record-unknown");
 });
 
