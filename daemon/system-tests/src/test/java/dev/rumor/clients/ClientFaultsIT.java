@@ -263,6 +263,8 @@ class ClientFaultsIT extends ClientScenarios {
 
             hosts.grant(language + "-2", token);
             hosts.revoke(language + "-1");
+            // A write that crosses the end of the old connection has an unknown outcome, and no client repeats it.
+            await().ignoreException(Driver.ClientFailure.class).untilAsserted(() -> app.get("flag"));
             app.broadcast("/b", Until.HANDLED);
             app.set("flag", "on", Until.HANDLED);
 
