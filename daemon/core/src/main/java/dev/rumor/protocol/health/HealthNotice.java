@@ -20,7 +20,8 @@ public record HealthNotice(boolean isUnchecked, List<Item> items) {
     /// The limit for the texts of all items together.
     public static final int MAX_CHARACTERS = 4_096;
 
-    /// The output of a check that is critical only for lack of evidence.
+    /// The output of a check that is critical only for lack of evidence. Stored registrations have no other mark for
+    /// such a check, so this text must not change.
     public static final String NO_RESULT = "no result since the start of the daemon";
 
     private static final Comparator<Item> BY_KEY = Comparator.comparingLong(Item::key);
