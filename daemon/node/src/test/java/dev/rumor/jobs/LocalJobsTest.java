@@ -63,16 +63,13 @@ class LocalJobsTest {
         return new Rights(name, Rights.parseRules(List.of(rules.split(" "))));
     }
 
-    private static JobReport report(String name, Result result) {
+    private static JobReport idle(String file, String directory, List<String> prefixes, Result result) {
         return new JobReport(
-                false,
-                "/jobs/" + name + ".toml",
-                "/etc/" + name,
-                List.of("web/"),
-                List.of(),
-                result,
-                Optional.empty(),
-                JobReport.Activity.IDLE);
+                false, file, directory, prefixes, List.of(), result, Optional.empty(), JobReport.Activity.IDLE);
+    }
+
+    private static JobReport report(String name, Result result) {
+        return idle("/jobs/" + name + ".toml", "/etc/" + name, List.of("web/"), result);
     }
 
     private JobConnection connect(String name, Rights rights, JobReport report) {
@@ -165,18 +162,7 @@ class LocalJobsTest {
         silent.close("", true);
 
         Result cannotRun = Result.of("", "no tag");
-        connect(
-                "web",
-                PROXY,
-                new JobReport(
-                        false,
-                        "/jobs/web.toml",
-                        "/etc/web",
-                        List.of(),
-                        List.of(),
-                        cannotRun,
-                        Optional.empty(),
-                        JobReport.Activity.IDLE));
+        connect("web", PROXY, idle("/jobs/web.toml", "/etc/web", List.of(), cannotRun));
         assertThat(states()).containsExactly("failing: no tag");
         assertThat(jobs.stopped()).containsExactly(new JobWatch("web", List.of("web/"), true));
     }
@@ -218,18 +204,7 @@ class LocalJobsTest {
         List.of("kept", "invalid", "moved", "gone")
                 .forEach(name -> run(name, PROXY).close("", true));
         run("foreign", rights("other", "get web/")).close("", true);
-        connect(
-                        "elsewhere",
-                        PROXY,
-                        new JobReport(
-                                false,
-                                "/jobs/sub/a.toml",
-                                "/a",
-                                List.of(),
-                                List.of(),
-                                APPLIED,
-                                Optional.empty(),
-                                JobReport.Activity.IDLE))
+        connect("elsewhere", PROXY, idle("/jobs/sub/a.toml", "/a", List.of(), APPLIED))
                 .close("", true);
         JobConnection running = run("running", PROXY);
         JobFiles files = new JobFiles(

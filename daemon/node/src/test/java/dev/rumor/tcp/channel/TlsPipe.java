@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.wire.frame.Backpressure;
 import dev.rumor.wire.frame.Framing;
+import dev.rumor.wire.frame.NoBackpressure;
 import dev.rumor.wire.peers.FrameGenerator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -37,8 +37,7 @@ public final class TlsPipe {
             each.config().setAllocator(new UnpooledByteBufAllocator(false));
             AuthenticationHandler.addTo(each, security, each == receiver, Runnable::run);
         }
-        receiver.pipeline()
-                .addLast(new Framing.Decoder(Framing.MAX_FRAME_BYTES, new Backpressure(() -> 0, 0, Runnable::run)));
+        receiver.pipeline().addLast(new Framing.Decoder(Framing.MAX_FRAME_BYTES, NoBackpressure.unlimited()));
         while (!sender.outboundMessages().isEmpty()) {
             transfer(sender, receiver);
             transfer(receiver, sender);

@@ -17,9 +17,9 @@ import dev.rumor.tcp.TestDetector;
 import dev.rumor.tcp.channel.ConnectionLimits;
 import dev.rumor.wire.FuzzedNode;
 import dev.rumor.wire.clients.ClientCodec;
-import dev.rumor.wire.frame.Backpressure;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.frame.NoBackpressure;
 import dev.rumor.wire.peers.FrameGenerator;
 import dev.rumor.wire.peers.PeerCodec;
 import io.netty.buffer.ByteBuf;
@@ -114,7 +114,7 @@ class ConnectionFuzzTest implements PeerHandler.Events {
 
     private void connect(byte[] bytes, SplittableRandom source) {
         random = source;
-        framing = new Framing.Decoder(Framing.MAX_FRAME_BYTES, new Backpressure(() -> 0, 0, Runnable::run));
+        framing = new Framing.Decoder(Framing.MAX_FRAME_BYTES, NoBackpressure.unlimited());
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.config().setAllocator(buffers);
         channel.pipeline().addLast(TestDetector.withoutSecurity(this::peer, this::client, drops));
@@ -136,8 +136,7 @@ class ConnectionFuzzTest implements PeerHandler.Events {
     }
 
     private void peer(Channel channel) {
-        PeerConnection connection =
-                new PeerConnection(1, channel, null, limits, new Backpressure(() -> 0, 0, Runnable::run));
+        PeerConnection connection = new PeerConnection(1, channel, null, limits, NoBackpressure.unlimited());
         framing = connection.framing();
         channel.pipeline().addLast(framing, new PeerHandler(connection, this, drops, log));
     }

@@ -7,7 +7,7 @@ import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.tcp.channel.ConnectionLimits;
 import dev.rumor.tcp.peers.PeerConnection.Silence;
-import dev.rumor.wire.frame.Backpressure;
+import dev.rumor.wire.frame.NoBackpressure;
 import dev.rumor.wire.peers.PeerCodec;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -21,8 +21,8 @@ class PeerHandlerTest {
     private final List<String> events = new ArrayList<>();
     private final DropCounter drops = new DropCounter(new RateLimitedLog(message -> {}, System::nanoTime));
     private final EmbeddedChannel channel = new EmbeddedChannel();
-    private final PeerConnection connection = new PeerConnection(
-            1, channel, null, new ConnectionLimits(1, 1 << 20, drops), new Backpressure(() -> 0, 0, Runnable::run));
+    private final PeerConnection connection =
+            new PeerConnection(1, channel, null, new ConnectionLimits(1, 1 << 20, drops), NoBackpressure.unlimited());
 
     PeerHandlerTest() {
         channel.pipeline()

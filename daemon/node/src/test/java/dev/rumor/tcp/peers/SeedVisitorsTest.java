@@ -6,7 +6,7 @@ import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.tcp.channel.ConnectionLimits;
-import dev.rumor.wire.frame.Backpressure;
+import dev.rumor.wire.frame.NoBackpressure;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -52,6 +52,6 @@ class SeedVisitorsTest {
     }
 
     private PeerConnection connection() {
-        return new PeerConnection(1, new EmbeddedChannel(), null, limits, new Backpressure(() -> 0, 0, Runnable::run));
+        return new PeerConnection(1, new EmbeddedChannel(), null, limits, NoBackpressure.unlimited());
     }
 }

@@ -17,15 +17,14 @@ import org.junit.jupiter.api.Test;
 
 class FramingTest {
     private final Framing.Decoder decoder =
-            new Framing.Decoder(Framing.MAX_FRAME_BEFORE_HELLO_BYTES, new Backpressure(() -> 0, 0, Runnable::run));
+            new Framing.Decoder(Framing.MAX_FRAME_BEFORE_HELLO_BYTES, NoBackpressure.unlimited());
     private final EmbeddedChannel channel = new EmbeddedChannel(decoder);
 
     @Test
     void framesCanBeSplitAtAnyByte() {
         byte[] bytes = concatenated(frame(1, 2, 3), frame(4), frame(5, 6));
         for (int split = 0; split <= bytes.length; split++) {
-            EmbeddedChannel fresh =
-                    new EmbeddedChannel(new Framing.Decoder(3, new Backpressure(() -> 0, 0, Runnable::run)));
+            EmbeddedChannel fresh = new EmbeddedChannel(new Framing.Decoder(3, NoBackpressure.unlimited()));
             fresh.writeInbound(Unpooled.copiedBuffer(bytes, 0, split));
             fresh.writeInbound(Unpooled.copiedBuffer(bytes, split, bytes.length - split));
             assertThat(readFrame(fresh)).containsExactly(1, 2, 3);
