@@ -64,7 +64,7 @@ export class Connection {
       http.request({ agent: this.#agent, method, path, headers }, resolve).on('error', reject).end(body);
     });
     const status = response.statusCode ?? 0;
-    if (status < 300) return response;
+    if (status < 300 || status === 424) return response; // the body of 424 is the result of a failed wait
     const text = Buffer.concat(await response.toArray()).toString();
     const { detail, code } = text.startsWith('{') ? JSON.parse(text) : {};
     if (!detail || !code) throw new Error(`status ${status} is no answer of a daemon`);

@@ -70,8 +70,8 @@ test('rereads a rotated token', async () => {
   );
 });
 
-test('status 202 names the hosts', async () => {
-  daemon.answers = [[202, { id: 'n1~a/7', reached: false, missing: ['n2'] }]];
+test('a failed wait names the hosts', async () => {
+  daemon.answers = [[424, { id: 'n1~a/7', reached: false, missing: ['n2'] }]];
   await assert.rejects(rumor.broadcast('news', '', { wait: 'all' }), {
     name: 'WaitError',
     id: 'n1~a/7',

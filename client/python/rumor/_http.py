@@ -57,7 +57,7 @@ class Connection:
         with suppress(BrokenPipeError, ConnectionResetError):  # the daemon can refuse a large body before its end
             self._http.request(method, self.address.path + target, body, headers)
         response = self._response = self._http.getresponse()
-        if response.status < 300:
+        if response.status < 300 or response.status == 424:  # the body of 424 is the result of a failed wait
             return response
         try:
             problem = json.loads(response.read())

@@ -96,8 +96,8 @@ class SettingsTest(ClientTest):
 
 
 class RequestTest(ClientTest):
-    def test_status_202_names_the_hosts(self) -> None:
-        self.daemon.answers = [(202, {"id": "n1~a/7", "reached": False, "missing": ["n2"]})]
+    def test_a_failed_wait_names_the_hosts(self) -> None:
+        self.daemon.answers = [(424, {"id": "n1~a/7", "reached": False, "missing": ["n2"]})]
         error = self.fails("not_reached", "not yet on n2", lambda: self.rumor.broadcast("news", "", wait="all"))
         copy = pickle.loads(pickle.dumps(error))
         self.assertEqual((type(copy), copy.id, copy.hosts), (WaitError, "n1~a/7", ("n2",)))

@@ -20,7 +20,9 @@ async function call(request) {
     return { ...seen, failed: false, result: result instanceof Blob ? await result.text() : result };
   } catch (error) {
     if (!(error instanceof generated.ResponseError)) throw error;
-    return { ...seen, failed: true, result: seen.body && generated.ProblemFromJSON(await error.response.json()) };
+    // This generator leaves the body of a failure to the caller. That of a failed wait is no Problem.
+    const parse = seen.status === 424 ? json => json : generated.ProblemFromJSON;
+    return { ...seen, failed: true, result: seen.body && parse(await error.response.json()) };
   }
 }
 

@@ -39,9 +39,10 @@
 - { broadcast: { body: x, wait: all }, status: 201, has: '"reached":true' }
 - { broadcast: { body: x, wait: "7" }, status: 503 }
 - { broadcast: { topic: auto, body: x, wait: handled, within: 5m }, status: 201, has: '"handled":true.*"reply":"done"' }
-- { broadcast: { topic: manual, body: x, wait: handled, within: 1ms }, status: 202, has: '"id":"[^/]+/(?<late>\w+).*"handled":false' }
+- { broadcast: { topic: manual, body: x, wait: handled, within: 1ms }, status: 424, has: '"id":"[^/]+/(?<late>\w+).*"handled":false' }
 - { acknowledge: { name: manual, body: $origin/$late, outcome: failed, reason: no disk }, repeat: true, has: saved }
 - { handling: { origin: $origin, number: $late }, repeat: true, has: '"state":"failed"' }
+- { handling: { origin: $origin, number: $late, within: 1ms }, status: 424, has: '"handled":false.*"code":"not_reached"' }
 - { consumers: {}, has: '"reason":"no disk"' }
 - { dismissFailures: { name: manual }, has: dismissed_on }
 - { removeConsumer: { name: manual }, has: '"removed_on":\["n1"' }
@@ -50,7 +51,7 @@
 - { jobs: {}, has: 'failing: no flag' }
 - { broadcastBatch: { body: [{ topic: b, payload: Åre }, { topic: c, payload_base64: /wCA }], wait: all }, status: 201, has: '"count":2' }
 - { broadcastBatch: { body: [{ topic: auto, payload: x }], wait: handled, within: 5m }, status: 201, has: '"state":"handled"' }
-- { broadcastBatch: { body: [{ topic: auto, payload: x }, { payload: y }], wait: handled, within: 1ms }, status: 202, has: '"handled":false' }
+- { broadcastBatch: { body: [{ topic: auto, payload: x }, { payload: y }], wait: handled, within: 1ms }, status: 424, has: '"handled":false' }
 - { records: { topics: [b, c] }, has: '"payload":"Åre","cursor":"(?<cursor>[^"]+).*\n.*/wCA' }
 - { recordsAfter: { body: $cursor, limit: 1 }, has: '^[^\n]*"topic":"c"[^\n]*\n$' }
 - { gossip: { body: "42" }, status: 201 }

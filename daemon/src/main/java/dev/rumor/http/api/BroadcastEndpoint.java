@@ -65,7 +65,7 @@ final class BroadcastEndpoint {
             checkWritable();
             return batch -> ApiResponse.after(sessions.of(request).broadcast(batch, wait), result -> {
                 JsonObject json = JsonFormat.acknowledgement(result, 0, !wait.isLocal());
-                return response(result.reached(), result.first(), complete.apply(json, result.count()));
+                return response(result.first(), complete.apply(json, result.count()), result::orThrow);
             });
         }
         Duration within = within(request);
@@ -75,8 +75,7 @@ final class BroadcastEndpoint {
             return ApiResponse.after(
                     sessions.of(request).broadcastHandled(batch, within),
                     handling -> ConsumerEndpoint.encode(
-                            handling,
-                            json -> response(handling.isHandled(), handling.id(), complete.apply(json, count))));
+                            handling, json -> response(handling.id(), complete.apply(json, count), handling::orThrow)));
         };
     }
 
@@ -117,9 +116,7 @@ final class BroadcastEndpoint {
         HttpError.requireWritable(readOnly, "broadcasts");
     }
 
-    /// Returns 201 if the wait has succeeded, otherwise 202. This node has stored the record in both cases.
-    private static ApiResponse response(boolean hasSucceeded, RecordId id, JsonObject json) {
-        return ApiResponse.of(
-                hasSucceeded ? 201 : 202, ApiResponse.JSON, Map.of("location", "/v1/records/" + id), json + "\n");
+    private static ApiResponse response(RecordId id, JsonObject json, Runnable check) {
+        return WaitResponse.of(201, Map.of("location", "/v1/records/" + id), json, check);
     }
 }

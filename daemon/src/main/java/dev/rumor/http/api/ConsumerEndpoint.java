@@ -190,7 +190,11 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
         return ApiResponse.after(
                 within.map(time -> consumers(request).await(id, Optional.empty(), time))
                         .orElseGet(() -> consumers(request).handling(id)),
-                handling -> encode(handling, ApiResponse::json));
+                handling -> encode(
+                        handling,
+                        json -> within.isPresent()
+                                ? WaitResponse.of(json, handling::orThrow)
+                                : ApiResponse.json(json)));
     }
 
     static ApiResponse encode(Handling handling, Function<JsonObject, ApiResponse> response) {

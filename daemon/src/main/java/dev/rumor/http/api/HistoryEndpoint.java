@@ -10,7 +10,6 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.json.HistoryJson;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.shared.RevertTarget;
-import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.PastTime;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
@@ -20,7 +19,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -132,13 +130,13 @@ final class HistoryEndpoint {
     }
 
     private static ApiResponse reverted(RevertReport result, Wait wait) {
-        boolean isReached =
-                result.acknowledgement().map(Acknowledgement::reached).orElse(true);
         return ApiResponse.encoding(
                 STEP_BYTES
                         * (result.plan().steps().size()
                                 + result.skipped().keys().size()),
-                () -> written(isReached, HistoryJson.reverted(result, !wait.isLocal())));
+                () -> WaitResponse.of(
+                        HistoryJson.reverted(result, !wait.isLocal()),
+                        () -> result.acknowledgement().ifPresent(Acknowledgement::orThrow)));
     }
 
     private ApiResponse purge(ApiRequest request) {
@@ -152,10 +150,7 @@ final class HistoryEndpoint {
                                 KeyEndpoint.flag(request, "delete_broadcasts"),
                                 KeyEndpoint.note(request),
                                 wait),
-                result -> written(result.acknowledgement().reached(), JsonFormat.purged(result, !wait.isLocal())));
-    }
-
-    static ApiResponse written(boolean isReached, JsonObject body) {
-        return ApiResponse.of(isReached ? 200 : 202, ApiResponse.JSON, Map.of(), body + "\n");
+                result ->
+                        WaitResponse.of(JsonFormat.purged(result, !wait.isLocal()), result.acknowledgement()::orThrow));
     }
 }

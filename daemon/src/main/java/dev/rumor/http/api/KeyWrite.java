@@ -74,11 +74,10 @@ record KeyWrite(Session session, KeyChange change, WriteNote note, Wait quorum, 
     private ApiResponse response(Session.Written written) {
         boolean isDelete = change.value() == null;
         Acknowledgement result = written.acknowledgement();
-        int successStatus = written.existed() || isDelete ? 200 : 201;
-        return ApiResponse.of(
-                result.reached() ? successStatus : 202,
-                ApiResponse.JSON,
+        return WaitResponse.of(
+                written.existed() || isDelete ? 200 : 201,
                 isDelete ? Map.of() : ApiResponse.tagHeader(result.first().toString()),
-                JsonFormat.acknowledgement(result, 0, !quorum.isLocal()) + "\n");
+                JsonFormat.acknowledgement(result, 0, !quorum.isLocal()),
+                result::orThrow);
     }
 }

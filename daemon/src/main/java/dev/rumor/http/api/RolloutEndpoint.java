@@ -114,6 +114,9 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
     private static ApiResponse tagged(
             ApiRequest request, RolloutReport report, boolean hasValues, HiddenValues hidden) {
         JsonObject json = hasValues ? RolloutJson.withValues(report, hidden) : RolloutJson.status(report, hidden);
+        if (request.parameter("wait").isPresent() && !report.hasSucceeded()) {
+            return WaitResponse.failed(Map.of(), json, failure(report));
+        }
         String body = json + "\n";
         // The passing of time is no change of the rollout.
         String state = json.without("remaining_ms").toString();
@@ -122,6 +125,16 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
                 .filter(tags -> tags.contains(tag) || tags.equals("*"))
                 .isPresent();
         return ApiResponse.of(isKnown ? 304 : 200, ApiResponse.JSON, ApiResponse.tagHeader(tag), body);
+    }
+
+    /// The field `reason` has the details, without the hidden values.
+    private static String failure(RolloutReport report) {
+        return "the rollout " + report.id()
+                + switch (report.state()) {
+                    case RUNNING, PAUSED -> " has not ended in time; wait again";
+                    case COMPLETED -> " has completed with untested keys; see the field 'coverage'";
+                    default -> " has ended without success; see the fields 'state' and 'reason'";
+                };
     }
 
     private static long size(RolloutReport report) {

@@ -41,8 +41,8 @@ record SchemaEndpoint(Sessions sessions, boolean isReadOnly) {
         Wait wait = BroadcastEndpoint.parseWait(request);
         return ApiResponse.after(
                 writable(request).set(rule(request), KeyEndpoint.note(request), wait),
-                report -> Worker.RESPONSES.respond(() -> HistoryEndpoint.written(
-                        report.acknowledgement().reached(), SchemaJson.report(report, !wait.isLocal()))));
+                report -> Worker.RESPONSES.respond(() -> WaitResponse.of(
+                        SchemaJson.report(report, !wait.isLocal()), report.acknowledgement()::orThrow)));
     }
 
     private static SchemaRule rule(ApiRequest request) {
@@ -64,7 +64,7 @@ record SchemaEndpoint(Sessions sessions, boolean isReadOnly) {
         return ApiResponse.after(writable(request).delete(pattern, KeyEndpoint.note(request), wait), deleted -> {
             Acknowledgement result = deleted.orElseThrow(
                     () -> new HttpError(ErrorCode.NOT_KNOWN, "no rule has the pattern '" + pattern + "'"));
-            return HistoryEndpoint.written(result.reached(), JsonFormat.acknowledgement(result, 0, !wait.isLocal()));
+            return WaitResponse.of(JsonFormat.acknowledgement(result, 0, !wait.isLocal()), result::orThrow);
         });
     }
 

@@ -28,7 +28,7 @@ info:
     Later releases can add fields to a response, so its schema allows additional properties.
 
     A generated client returns a list of JSON lines as bytes, and `contentSchema` describes each line. It cannot read
-    an endless response. It also treats status 202 as a success, so check `reached` or `handled` after a wait.
+    an endless response.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -81,7 +81,12 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/BroadcastResult" }
-        "202":
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "424":
           description: |
             This node has stored the record, but not all requested members have stored it in time. The record is still
             being delivered, so do not broadcast it again. With `wait=handled`, the topic has no consumer, or one has
@@ -91,11 +96,6 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/BroadcastResult" }
-        "400": { $ref: "#/components/responses/Problem" }
-        "401": { $ref: "#/components/responses/Problem" }
-        "403": { $ref: "#/components/responses/Problem" }
-        "413": { $ref: "#/components/responses/Problem" }
-        "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/broadcasts:
     post:
@@ -136,18 +136,18 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/BatchResult" }
-        "202":
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "424":
           description: This node has stored the batch, so do not broadcast it again. But the wait has not succeeded.
           headers:
             Location: { $ref: "#/components/headers/Location" }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/BatchResult" }
-        "400": { $ref: "#/components/responses/Problem" }
-        "401": { $ref: "#/components/responses/Problem" }
-        "403": { $ref: "#/components/responses/Problem" }
-        "413": { $ref: "#/components/responses/Problem" }
-        "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/keys:
     get:
@@ -295,7 +295,13 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Acknowledged" }
-        "202":
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/ConditionFailed" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "424":
           description: |
             This node has stored the value, but not all requested members have stored it in time. They receive it later.
           headers:
@@ -303,12 +309,6 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Acknowledged" }
-        "400": { $ref: "#/components/responses/Problem" }
-        "401": { $ref: "#/components/responses/Problem" }
-        "403": { $ref: "#/components/responses/Problem" }
-        "412": { $ref: "#/components/responses/ConditionFailed" }
-        "413": { $ref: "#/components/responses/Problem" }
-        "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
     delete:
       operationId: deleteKey
@@ -330,18 +330,18 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Acknowledged" }
-        "202":
-          description: |
-            This node has deleted the key, but not all requested members have stored this in time. They receive it later.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/Acknowledged" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "412": { $ref: "#/components/responses/ConditionFailed" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: |
+            This node has deleted the key, but not all requested members have stored this in time. They receive it later.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Acknowledged" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/history:
     get:
@@ -417,16 +417,16 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Purged" }
-        "202":
-          description: As 200, but not all requested members have stored the change in time. They receive it later.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/Purged" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: As 200, but not all requested members have stored the change in time. They receive it later.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Purged" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/revert:
     post:
@@ -466,11 +466,6 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Reverted" }
-        "202":
-          description: As 200, but not all requested members have stored the change in time. They receive it later.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/Reverted" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -478,6 +473,11 @@ paths:
         "412": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: As 200, but not all requested members have stored the change in time. They receive it later.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Reverted" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/revert/{key}:
     post:
@@ -503,11 +503,6 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Reverted" }
-        "202":
-          description: As 200, but not all requested members have stored the change in time. They receive it later.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/Reverted" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -515,6 +510,11 @@ paths:
         "412": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: As 200, but not all requested members have stored the change in time. They receive it later.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Reverted" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/records:
     get:
@@ -1059,7 +1059,7 @@ paths:
           schema: { type: string, examples: [500ms, 1m] }
       responses:
         "200":
-          description: The present results, also after a wait without success. Check the field `handled`.
+          description: The present results. With `within`, the record is handled.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Handling" }
@@ -1068,6 +1068,11 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: The wait of `within` has failed.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Handling" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/status:
     get:
@@ -1521,6 +1526,11 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: With `wait`, the rollout has not ended in time, or has not `succeeded`.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Rollout" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/rollouts/{rollout}/abort:
     post:
@@ -1628,7 +1638,7 @@ paths:
       summary: Roll out the values that differ, first to the members that use them.
       description: |
         Needs the right `deploy`, or `set` and `get`. Only `set` allows `allow_untested`, `tolerate`, and weaker stages or
-        soak times than the defaults. To wait for the result, read the rollout with `wait`, and check `succeeded`.
+        soak times than the defaults. To wait for the result, read the rollout with `wait`.
         A dry run needs only `get`.
       parameters:
         - { $ref: "#/components/parameters/hideValues" }
@@ -1763,16 +1773,16 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/SchemaReport" }
-        "202":
-          description: This node has stored the change, but not all requested members have stored it in time.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/SchemaReport" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: This node has stored the change, but not all requested members have stored it in time.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SchemaReport" }
         "503": { $ref: "#/components/responses/Problem" }
     delete:
       operationId: deleteSchema
@@ -1790,16 +1800,16 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Acknowledged" }
-        "202":
-          description: This node has stored the change, but not all requested members have stored it in time.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/Acknowledged" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: This node has stored the change, but not all requested members have stored it in time.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Acknowledged" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/watch:
     get:
@@ -2399,6 +2409,8 @@ components:
           description: The active members that are not known to have stored the record.
           type: array
           items: { $ref: "#/components/schemas/Name" }
+        code: { type: string, description: "Only with status 424: `not_reached`." }
+        detail: { type: string, description: "Only with status 424: why the wait has failed." }
       dependentRequired:
         reached: [missing]
       additionalProperties: true
@@ -2418,6 +2430,8 @@ components:
           description: The active members that are not known to have stored the record.
           type: array
           items: { $ref: "#/components/schemas/Name" }
+        code: { $ref: "#/components/schemas/Acknowledged/properties/code" }
+        detail: { $ref: "#/components/schemas/Acknowledged/properties/detail" }
       dependentRequired:
         reached: [missing]
       additionalProperties: true
@@ -2528,6 +2542,8 @@ components:
               current: { description: The value that is replaced., $ref: "#/components/schemas/Id" }
               restored: { description: The write whose value returns., $ref: "#/components/schemas/Id" }
             additionalProperties: true
+        code: { $ref: "#/components/schemas/Acknowledged/properties/code" }
+        detail: { $ref: "#/components/schemas/Acknowledged/properties/detail" }
       additionalProperties: true
     KeyEvent:
       oneOf:
@@ -2750,6 +2766,8 @@ components:
               cut_short: { type: boolean, description: Present if the node has stopped during the wait. Wait again. }
               reply: { type: string, description: Only for a client that may read the topic. }
             additionalProperties: true
+        code: { $ref: "#/components/schemas/Acknowledged/properties/code" }
+        detail: { $ref: "#/components/schemas/Acknowledged/properties/detail" }
       additionalProperties: true
     BatchRecord:
       description: A record of a batch. It has either `payload` or `payload_base64`. A field with null counts as absent.
@@ -2783,6 +2801,8 @@ components:
           description: The worst result of each consumer. It has a reply only if the batch has one record.
           type: array
           items: { $ref: "#/components/schemas/Handling/properties/consumers/items" }
+        code: { $ref: "#/components/schemas/Acknowledged/properties/code" }
+        detail: { $ref: "#/components/schemas/Acknowledged/properties/detail" }
       additionalProperties: true
     BroadcastResult:
       description: With `wait=handled`, it has the fields of `Handling`, and otherwise those of `Acknowledged`.
@@ -2797,6 +2817,8 @@ components:
         handled_hosts: { $ref: "#/components/schemas/Handling/properties/handled_hosts" }
         processes: { $ref: "#/components/schemas/Handling/properties/processes" }
         consumers: { type: array, items: { $ref: "#/components/schemas/Handling/properties/consumers/items" } }
+        code: { $ref: "#/components/schemas/Acknowledged/properties/code" }
+        detail: { $ref: "#/components/schemas/Acknowledged/properties/detail" }
       dependentRequired:
         reached: [missing]
         handled: [hosts, handled_hosts, processes, consumers]
@@ -3240,6 +3262,8 @@ components:
           description: Only with the parameter `values`, and in the response to a deployment.
           type: array
           items: { $ref: "#/components/schemas/RolloutChange" }
+        code: { $ref: "#/components/schemas/Acknowledged/properties/code" }
+        detail: { $ref: "#/components/schemas/Acknowledged/properties/detail" }
       additionalProperties: true
     Usage:
       type: object
@@ -3316,6 +3340,8 @@ components:
               key: { type: string }
               problem: { type: string }
             additionalProperties: true
+        code: { $ref: "#/components/schemas/Acknowledged/properties/code" }
+        detail: { $ref: "#/components/schemas/Acknowledged/properties/detail" }
       additionalProperties: true
     MemberState:
       description: A new member is `joining` until it has received the existing records.

@@ -56,8 +56,30 @@ class HttpApiIT {
         assertThat(all.get("missing")).isEmpty();
         two.getLast().close();
         HttpResponse<String> late = http.send(two.getFirst(), "POST", "/v1/broadcast?wait=2&within=100ms", "b");
-        assertThat(late.statusCode()).isEqualTo(202);
+        assertThat(late.statusCode()).isEqualTo(424);
         assertThat(HttpTestClient.json(late).get("missing").get(0).asString()).isEqualTo("n2");
+    }
+
+    @Test
+    void eachWriteWhoseWaitFailsHasStatus424() throws IOException {
+        List<Rumor> two = pair();
+        two.getLast().close();
+        Rumor node = two.getFirst();
+        http.send(node, "PUT", "/v1/keys/a", "1");
+        for (String request : List.of(
+                "POST /v1/broadcast x",
+                "POST /v1/broadcasts [{\"payload\":\"x\"}]",
+                "PUT /v1/keys/a 2",
+                "POST /v1/revert/a ",
+                "DELETE /v1/keys/a ",
+                "PUT /v1/schemas/b/ {}",
+                "DELETE /v1/schemas/b/ ")) {
+            String[] words = request.split(" ", 3);
+            HttpResponse<String> late = http.send(node, words[0], words[1] + "?wait=2&within=1ms", words[2]);
+            assertThat(late.statusCode()).as(request + late.body()).isEqualTo(424);
+            assertThat(late.body())
+                    .contains("\"reached\":false", "\"code\":\"not_reached\"", "is stored, but not yet by n2");
+        }
     }
 
     @Test

@@ -167,7 +167,7 @@ class HttpBatchesIT {
             for (int k = 0; k < 4; k++) {
                 acknowledge(web, "purge", k == failed ? "?outcome=failed&reason=full" : "", purge.nextAck());
             }
-            assertStatus(waiting.get(), failed < 0 ? 201 : 202, "\"count\":5", "\"hosts\":2");
+            assertStatus(waiting.get(), failed < 0 ? 201 : 424, "\"count\":5", "\"hosts\":2");
             assertThat(json(waiting.get()).get("consumers"))
                     .map(each -> each.get("description").asString())
                     .containsExactly("handled", failed < 0 ? "handled" : "failed: full");
@@ -178,12 +178,12 @@ class HttpBatchesIT {
     @Test
     void aWaitFailsIfATopicHasNoConsumer() throws Exception {
         Rumor node = nodes.start("n1");
-        assertStatus(awaitHandled(node, List.of("a", "b")).get(), 202, "\"handled\":false,\"hosts\":0");
+        assertStatus(awaitHandled(node, List.of("a", "b")).get(), 424, "\"handled\":false,\"hosts\":0");
         try (HttpConsumer purge = new HttpConsumer(http, node, "purge", "?topics=a")) {
             awaitConsumers(node, 1);
             var waiting = awaitHandled(node, List.of("b", "a"));
             acknowledge(node, "purge", "", purge.nextAck());
-            assertStatus(waiting.get(), 202, "\"handled\":false", "the topic 'b' has no consumer");
+            assertStatus(waiting.get(), 424, "\"handled\":false", "the topic 'b' has no consumer");
         }
     }
 
@@ -195,7 +195,7 @@ class HttpBatchesIT {
             var waiting = awaitHandled(node, List.of("a", "a", "b"));
             acknowledge(node, "purge", "", purge.nextAck() + " " + purge.nextAck());
             new HttpConsumer(http, node, "purge", "?topics=a").close();
-            assertStatus(waiting.get(), 202, "\"handled\":false");
+            assertStatus(waiting.get(), 424, "\"handled\":false");
         }
     }
 
@@ -215,7 +215,7 @@ class HttpBatchesIT {
                     acknowledge(web, "purge", "?" + purge.process(), ids.toString());
                 }
                 acknowledge(web, "purge", "?outcome=" + outcome + "&" + purge.process(), purge.nextAck());
-                assertStatus(waiting.get(), outcome.equals("handled") ? 201 : 202, "\"state\":\"" + outcome);
+                assertStatus(waiting.get(), outcome.equals("handled") ? 201 : 424, "\"state\":\"" + outcome);
             }
         }
     }

@@ -78,9 +78,9 @@ class HttpConsumersIT {
                 .asString();
     }
 
-    private JsonNode handling(Rumor node, String id, String within) {
+    private JsonNode handling(Rumor node, String id, String within, int status) {
         HttpResponse<String> response = http.get(node, "/v1/handling/" + id + "?within=" + within);
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         return json(response);
     }
 
@@ -159,7 +159,7 @@ class HttpConsumersIT {
         Rumor sender = nodes.start("n1");
         String broadcast = "/v1/broadcast?topic=cache.pages&wait=handled&within=24h";
         HttpResponse<String> unheard = post(sender, broadcast, "");
-        assertThat(unheard.statusCode()).isEqualTo(202);
+        assertThat(unheard.statusCode()).isEqualTo(424);
         assertThat(unheard.body()).contains("\"handled\":false,\"hosts\":0");
 
         Rumor web = nodes.start("web", sender);
@@ -176,7 +176,7 @@ class HttpConsumersIT {
 
             waiting = CompletableFuture.supplyAsync(() -> post(sender, broadcast, "/"), Thread::startVirtualThread);
             acknowledge(web, "?outcome=skipped&reason=too+old", purge.nextAck());
-            assertThat(waiting.get().statusCode()).isEqualTo(202);
+            assertThat(waiting.get().statusCode()).isEqualTo(424);
             assertThat(waiting.get().body()).contains("skipped: too old");
         }
         assertThat(consumers(sender, "?host=n1")).isEmpty();
@@ -224,8 +224,9 @@ class HttpConsumersIT {
         Rumor node = nodes.start("n1");
         try (HttpConsumer purge = consume(node)) {
             String id = send(node, "one");
-            assertThat(handling(node, id, "50ms").toString()).contains("\"handled\":false", "waiting");
-            var waiting = CompletableFuture.supplyAsync(() -> handling(node, id, "24h"), Thread::startVirtualThread);
+            assertThat(handling(node, id, "50ms", 424).toString()).contains("\"handled\":false", "waiting");
+            var waiting =
+                    CompletableFuture.supplyAsync(() -> handling(node, id, "24h", 200), Thread::startVirtualThread);
             acknowledge(node, "", purge.nextAck());
             assertThat(waiting.get().get("handled").asBoolean()).isTrue();
             assertRefused(http.get(node, "/v1/handling/" + id + "?within=25h"), 400, "24");
@@ -341,7 +342,8 @@ class HttpConsumersIT {
             web.close();
         }
         String missed = send(sender, "missed");
-        assertThat(handling(sender, missed, "100ms").toString()).contains("\"handled\":false", "may be restarting");
+        assertThat(handling(sender, missed, "100ms", 424).toString())
+                .contains("\"handled\":false", "may be restarting");
 
         Rumor successor = nodes.start("web", sender).ready().join();
         try (HttpConsumer purge = consume(successor)) {

@@ -97,7 +97,7 @@ class HttpDeploymentsIT {
         String failed = deploy("{'changes':[" + bad + "],'services':['fix'],'soak':'1h'}");
         await().until(() -> read("/v1/keys/" + prefix + "new", "Rumor-Inspect", "true") == 200);
         expect(200, "PUT /v1/checks/service:fix?status=critical");
-        assertThat(expect(200, "GET " + failed + "?wait=5m").get("state").asString())
+        assertThat(expect(424, "GET " + failed + "?wait=5m").get("state").asString())
                 .isEqualTo("failed");
         expect(200, "DELETE /v1/instances/fix");
 

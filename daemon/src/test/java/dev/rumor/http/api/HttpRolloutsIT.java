@@ -57,8 +57,13 @@ class HttpRolloutsIT {
                 .contains(id);
         assertThat(http.get(node, "/v1/keys/a?stable").body()).isEqualTo("old");
         assertThat(http.get(node, "/v1/keys?prefix=a&stable").body()).contains("\"old\"");
-        assertThat(http.get(node, path + "?wait=1ms").body())
-                .contains("running", "\"ops\"")
+        assertThat(http.get(node, path).statusCode()).isEqualTo(200);
+        HttpResponse<String> late = http.send(http.request(node, path + "?wait=1ms")
+                .header("If-None-Match", "*")
+                .build());
+        assertThat(late.statusCode()).isEqualTo(424);
+        assertThat(late.body())
+                .contains("running", "\"ops\"", "has not ended in time")
                 .doesNotContain("secret");
         assertThat(http.get(node, path + "?values").body()).contains("secret");
 

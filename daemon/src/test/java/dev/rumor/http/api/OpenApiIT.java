@@ -92,7 +92,7 @@ class OpenApiIT {
     private void checkBatches(Rumor node) {
         String path = "/v1/broadcasts";
         String batch = "[{'topic':'a','payload':'1'},{'payload_base64':'AAE='}]".replace('\'', '"');
-        Map.of("", 201, "?wait=all", 201, "?wait=handled", 202, "?wait=nobody", 400)
+        Map.of("", 201, "?wait=all", 201, "?wait=handled", 424, "?wait=nobody", 400)
                 .forEach((query, status) -> assertThat(
                                 send(node, "POST", path, path + query, batch).statusCode())
                         .isEqualTo(status));
@@ -283,7 +283,7 @@ class OpenApiIT {
         try (HttpConsumer consumer = new HttpConsumer(http, node, "c", "?topics=c.*&expire=1d")) {
             HttpResponse<String> late =
                     send(node, "POST", "/v1/broadcast", "/v1/broadcast?topic=c.a&wait=handled&within=1ms", "");
-            assertThat(late.statusCode()).isEqualTo(202);
+            assertThat(late.statusCode()).isEqualTo(424);
             JsonNode record = consumer.next();
             String id = record.get("ack").asString();
             change(node, "POST", path + "/ack", "?outcome=retrying&reason=busy", id, 200);

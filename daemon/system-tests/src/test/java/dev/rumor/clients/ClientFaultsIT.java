@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.clients.Driver.Handle;
@@ -53,6 +54,22 @@ class ClientFaultsIT extends ClientScenarios {
                         .allSatisfy(
                                 message -> assertThat(message).contains("n3").doesNotContain("n2")));
             }
+        });
+    }
+
+    @Test
+    void aWriteWhoseWaitFailsRaisesAndIsNotSentAgain() {
+        inEachLanguage(language -> {
+            Driver app = start(language, n1);
+            Handle purge = app.consume();
+            together(n3::kill);
+            assertThat(failedWrites(app, Until.briefly(3)))
+                    .allSatisfy(message -> assertThat(message).contains("is stored"));
+
+            app.broadcast("/last", Until.STORED);
+            purge.eventually(state -> assertThat(state.calls()).containsExactly("/x", "/x", "/y", "/last"));
+            List<KeyValue> writes = call(n1, client -> client.history(app.prefix + "flag"));
+            assertThat(writes).filteredOn(each -> !each.isDeleted()).hasSize(1);
         });
     }
 

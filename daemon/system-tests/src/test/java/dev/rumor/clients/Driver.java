@@ -99,11 +99,13 @@ final class Driver implements AutoCloseable {
 
     private final Process process;
     private final Path errors;
+    private final boolean isOld;
     private final List<Handle> handles = new ArrayList<>();
     private boolean isReusable = true;
 
     Driver(Clients clients, Language language, Duration timeout, Map<String, String> environment, Path directory) {
         this.language = language;
+        isOld = !clients.equals(Clients.CURRENT);
         List<String> command = new ArrayList<>(clients.command(language));
         command.add(String.valueOf(timeout.toSeconds()));
         ProcessBuilder builder = new ProcessBuilder(command);
@@ -237,8 +239,11 @@ final class Driver implements AutoCloseable {
             }
             JsonNode json = JSON.readTree(answer);
             if (!json.has("ok")) {
+                String code = json.get("code").stringValue();
+                // The clients of 0.7 raise status 424 with the code of a WaitError, but without its type.
                 throw new ClientFailure(
-                        json.get("code").stringValue(), json.get("message").stringValue());
+                        isOld && code.equals("not_reached") ? "wait" : code,
+                        json.get("message").stringValue());
             }
             return json.get("ok");
         } catch (IOException e) {

@@ -36,7 +36,8 @@ export async function request(target, options) {
     throw new Error(`The node does not respond.${doubt}`);
   });
   clockOffset = Date.parse(answer.headers.get("date")) - Date.now() || clockOffset;
-  if (answer.ok) return answer;
+  // With status 424, the write is stored, and the body is the result of its failed wait.
+  if (answer.ok || answer.status === 424) return answer;
   const { detail = `The response has status ${answer.status}.${doubt}`, code } = await answer.json().catch(() => ({}));
   if (answer.status === 401) dispatchEvent(new CustomEvent("unauthorized", { detail: token ? detail : "" }));
   throw Object.assign(new Error(detail), { status: answer.status, code });

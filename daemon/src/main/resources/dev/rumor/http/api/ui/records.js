@@ -37,8 +37,7 @@ export function Broadcast({ sent, onSent }) {
       { topic: topic.value, wait: wait.value !== "local" && wait.value, within: wait.value === "handled" && within.value });
     onSent(null);
     const answer = await request(target, { method: "POST", body, headers: { "content-type": "application/octet-stream" } });
-    // With status 202, the record is stored, but the wait has failed.
-    onSent({ ...await answer.json(), hasFailed: answer.status !== 201 });
+    onSent({ ...await answer.json(), hasFailed: !answer.ok });
     // The user can have begun the next record during the wait.
     if (payload.value === body) payload.value = "";
   }

@@ -62,12 +62,12 @@ class MetricsIT {
     }
 
     @Test
-    void aWaitThatEndsWithStatus202IsCounted() throws IOException {
+    void aWaitThatEndsWithStatus424IsCounted() throws IOException {
         Rumor node = nodes.start("n1").ready().join();
         String series = "rumor_waits_failed_total{kind=\"consumers\"}";
         assertThat(scrape(node).value(series)).isZero();
         HttpResponse<String> response = http.send(node, "POST", "/v1/broadcast?wait=handled", "no consumer");
-        assertThat(response.statusCode()).isEqualTo(202);
+        assertThat(response.statusCode()).isEqualTo(424);
         assertThat(scrape(node).value(series)).isOne();
     }
 
