@@ -6,6 +6,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Services;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.text.TerminalText;
 import dev.rumor.consul.definitions.AgentSettings;
 import dev.rumor.consul.syntax.JsonFields;
 import java.io.IOException;
@@ -145,7 +146,7 @@ public final class ServiceDirectory implements AutoCloseable {
             List<String> current = fingerprint();
             if (isRequested || !current.equals(loaded) && current.equals(previous)) {
                 reloads.drainPermits();
-                nextLoad.getAndSet(new CompletableFuture<>()).complete(load(services));
+                nextLoad.getAndSet(new CompletableFuture<>()).complete(load(services, isRequested));
                 loaded = current;
             }
             previous = current;
@@ -191,12 +192,16 @@ public final class ServiceDirectory implements AutoCloseable {
         return files;
     }
 
-    private Map<Path, ServiceFile> read(List<FileProblem> errors) throws IOException {
+    private Map<Path, ServiceFile> read(List<FileProblem> errors, boolean isRequested) throws IOException {
         listed = list(directory);
         Map<Path, ServiceFile> files = new TreeMap<>();
         for (Path file : listed) {
             try {
-                files.put(file, ServiceFile.read(file, files.values()));
+                ServiceFile content = ServiceFile.read(file, files.values());
+                if (!isRequested) {
+                    refuseEmptied(file, content);
+                }
+                files.put(file, content);
             } catch (IOException invalid) {
                 errors.add(FileProblem.of(FILE + file, invalid)
                         .withReason(invalid.getMessage() + "; its previous services remain"));
@@ -206,12 +211,23 @@ public final class ServiceDirectory implements AutoCloseable {
         return files;
     }
 
+    /// A shell empties the file before its generator starts, and leaves it empty if the generator fails.
+    private void refuseEmptied(Path file, ServiceFile content) throws IOException {
+        if (ServiceFile.EMPTY.equals(content)
+                && !accepted.getOrDefault(file, content).equals(content)) {
+            throw new IOException(TerminalText.escape(
+                    FILE + file + " has become empty; if you intend this, delete it, or send SIGHUP"));
+        }
+    }
+
     /// Logs and returns the errors.
-    List<String> load(Services services) {
+    ///
+    /// @param isRequested whether the operator has said that the files are complete
+    List<String> load(Services services, boolean isRequested) {
         List<String> fingerprint = fingerprint();
         List<FileProblem> errors = new ArrayList<>();
         try {
-            Map<Path, ServiceFile> files = read(errors);
+            Map<Path, ServiceFile> files = read(errors, isRequested);
             try {
                 publish(services, files);
             } catch (IOException refused) {

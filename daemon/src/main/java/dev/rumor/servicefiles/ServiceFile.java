@@ -33,6 +33,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> checks, List<String> settings, long memory) {
 
+    static final ServiceFile EMPTY = new ServiceFile(List.of(), List.of(), List.of(), 0);
+
     /// Editors and Kubernetes keep their own files under names that begin with a dot, or have another ending.
     static boolean hasMatchingName(Path file) {
         return String.valueOf(file.getFileName()).matches("(?i)[^.].*\\.(json|hcl)");

@@ -85,14 +85,13 @@ class ConsumerCommandsTest {
         assertThat(run(n1, "read --topic p.*")).isEqualTo(new Result(0, "p.a\np.b\n", ""));
         assertThat(run(n1, "tail --from start --limit 3 --topic p.* --topic r"))
                 .isEqualTo(new Result(0, "p.a\np.b\nr\n", ""));
-        Result literal = run(n1, "read --topic p*b");
-        assertThat(literal.out()).isEqualTo("p*b\n");
-        assertThat(literal.err()).contains("* is a wildcard only at the end");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         read --topic a*b --topic c               | * is allowed only at the end
+        read --topic a.*.b                       | * is allowed only at the end
+        tail --topic a.*.b                       | * is allowed only at the end
         tail --consumer a --topic a*b            | * is allowed only at the end
         tail --consumer a/b                      | the name of a consumer must be
         tail --consumer a --node 127.0.0.1:1     | must name only one

@@ -18,6 +18,7 @@ import dev.rumor.node.TestTimeout;
 import dev.rumor.storage.log.SampleData;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -95,6 +96,24 @@ class DataCommandTest {
         assertThat(data.toFile().list((parent, name) -> !name.startsWith("former-n1-")))
                 .containsExactlyInAnyOrder("node", "lock", "cluster.secret");
         assertThat(data).isDirectoryRecursivelyContaining("glob:**/former-n1-*/log-*.seg");
+    }
+
+    @Test
+    void newIdentityDeletesTheCredentialsOfTheOriginalButKeepsItsKeysReadable() throws IOException {
+        String secret =
+                Files.writeString(state.resolve("secret"), "s3cret-".repeat(8)).toString();
+        try (Rumor node =
+                nodes.start("n1", Map.of("ephemeral", "false", "data-dir", data.toString(), "secret-file", secret))) {
+            node.set("a", new byte[1]).join();
+        }
+        assertThat(data.toFile().list()).contains("identity.key", "local.token");
+
+        run("new-identity", "n2");
+
+        data = data.toFile().listFiles(File::isDirectory)[0].toPath();
+        assertThat(data.toFile().list()).doesNotContain("identity.key", "local.token", "https.key");
+        assertThat(run("take-over", "--data-dir", data.toString()).code).isZero();
+        assertThat(keys(start())).containsExactly("a");
     }
 
     @Test

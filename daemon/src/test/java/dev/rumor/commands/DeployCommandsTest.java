@@ -424,6 +424,19 @@ class DeployCommandsTest {
     }
 
     @Test
+    void usageFailsIfAMemberCannotNameItsClients() throws Exception {
+        Rumor asked = nodes.start("asked").ready().join();
+        address = TestNodes.address(asked);
+        String data = directory.resolve("absent").toString();
+        Rumor absent = nodes.start("absent", Map.of("seeds", address, "ephemeral", "false", "data-dir", data));
+        await("the second member").until(() -> run(0, "members"), all -> all.matches("(?s).*\nabsent +active.*"));
+        absent.close();
+
+        assertThat(run(4, "usage k")).contains("no client is known to use k", "missing for absent");
+        assertThat(run(4, "usage k --json")).contains("\"complete\":false");
+    }
+
+    @Test
     void aDeploymentWarnsOfAnExportAndNamesAReaderThatBlocksIt() throws Exception {
         address = TestNodes.address(nodes.start("exported").ready().join());
         run(0, "list");

@@ -14,7 +14,10 @@ public final class NewIdentity {
     /// Users can keep other files in the directory, such as the secret.
     private static final Pattern DATA = Pattern.compile("(log-\\d+\\.seg|keys\\.db|migration-).*"
             + "|(state|notes|rollouts|history|reserve|usage|restore-mark|access-statements|consumers"
-            + "|checks\\.(key|state)|https\\.(key|crt)|identity\\.key|local\\.token)(\\.new)?");
+            + "|checks\\.(key|state)|https\\.crt)(\\.new)?");
+
+    /// Each clone of an image could otherwise act as the original, or as its admin.
+    private static final Pattern CREDENTIALS = Pattern.compile("(https\\.key|identity\\.key|local\\.token)(\\.new)?");
 
     private NewIdentity() {}
 
@@ -29,7 +32,9 @@ public final class NewIdentity {
         new IdentityFile(former).refuse("");
         Disk.of(former).replace(DataDirectory.NODE_FILE, Files.readAllBytes(path.resolve(DataDirectory.NODE_FILE)));
         for (String file : directory.disk().fileNames()) {
-            if (DATA.matcher(file).matches()) {
+            if (CREDENTIALS.matcher(file).matches()) {
+                Files.delete(path.resolve(file));
+            } else if (DATA.matcher(file).matches()) {
                 Files.move(path.resolve(file), former.resolve(file));
             }
         }

@@ -51,15 +51,15 @@ class ServiceDirectoryIT {
         write(".#a.json", "lock");
         write("a.json~", "backup");
         try (ServiceDirectory files = open()) {
-            files.load(services);
+            files.load(services, false);
             awaitServices(node, "a", "b");
             write("a.json", "{'service':");
             write("b.json", "{'service':{'name':'own','check':{'interval':'1h','tcp':'" + node.address() + "'}}}");
             write("c.json", "{'service':{'name':'c'}}");
-            files.load(services);
+            files.load(services, false);
             awaitServices(node, "a", "b", "c");
             Files.delete(directory.resolve("a.json"));
-            files.load(services);
+            files.load(services, false);
             awaitServices(node, "b", "c");
         }
     }
@@ -100,8 +100,25 @@ class ServiceDirectoryIT {
         write("comment.json", "\uFEFF\r\n# generated\r\n");
         Rumor node = nodes.start("n1", Map.of("services-dir", directory.toString()));
         awaitServices(node, "a", "b");
-        write("b.json", "\n");
-        awaitServices(node, "a");
+    }
+
+    @Test
+    void anEmptiedFileKeepsItsServicesUntilAReload() throws IOException {
+        Rumor node = nodes.start("n1", Map.of());
+        Services services = ServiceDirectory.servicesOf(AssembledNode.of(node).api());
+        write("a.json", "{'service':{'name':'a'}}");
+        write("b.json", "{'service':{'name':'b'}}");
+        try (ServiceDirectory files = open()) {
+            files.load(services, true);
+            write("b.json", "\n");
+            write("c.json", "{'service':{'name':'c'}}");
+            assertThat(files.load(services, false)).singleElement().asString().contains("b.json has become empty");
+            awaitServices(node, "a", "b", "c");
+
+            assertThat(files.load(services, true)).isEmpty();
+            awaitServices(node, "a", "c");
+            assertThat(files.load(services, false)).isEmpty();
+        }
     }
 
     @Test
@@ -161,7 +178,7 @@ class ServiceDirectoryIT {
         write("b.hcl", "service { name = 'web' }");
         write("c.hcl", "check { name = 'disk', args = ['true'], interval = '1h' }");
         try (ServiceDirectory files = open()) {
-            assertThat(files.load(services)).singleElement().asString().contains("c.hcl", "--check-scripts");
+            assertThat(files.load(services, false)).singleElement().asString().contains("c.hcl", "--check-scripts");
         }
         await().untilAsserted(() -> assertThat(services.local().join().checks())
                 .extracting(each -> each.id() + " of " + each.serviceId())
@@ -194,13 +211,13 @@ class ServiceDirectoryIT {
         write("web.hcl", "service { name = 'web' }");
         write("script.hcl", "check { name = 'up', service_id = 'web', args = ['true'], interval = '1h' }");
         try (ServiceDirectory files = open()) {
-            assertThat(files.load(services)).hasSize(2).allMatch(error -> error.contains("--check-scripts"));
+            assertThat(files.load(services, false)).hasSize(2).allMatch(error -> error.contains("--check-scripts"));
             awaitServices(node, "a", "b");
 
             // A refused check does not block the changes of a service that is already registered.
             write("script.hcl", "check { name = 'up', service_id = 'a', args = ['true'], interval = '1h' }");
             write("a.hcl", "service { id = 'a', name = 'api' }");
-            assertThat(files.load(services)).singleElement().asString().contains("script.hcl");
+            assertThat(files.load(services, false)).singleElement().asString().contains("script.hcl");
             awaitServices(node, "api", "b", "web");
         }
     }

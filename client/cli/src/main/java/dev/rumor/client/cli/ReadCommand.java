@@ -57,7 +57,7 @@ public final class ReadCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        ReadOptions options = reader.toReadOptions(after, spec, stdio);
+        ReadOptions options = reader.toReadOptions(after, spec);
         try (RumorClient client = node.connect();
                 Stream<ReadEvent> events =
                         reader.allowsSuffixes() ? client.readWithSuffixes(options) : client.read(options);

@@ -43,18 +43,11 @@ final class ReaderOptions {
         return Long.valueOf(text);
     }
 
-    /// One topic that is no pattern is literal.
-    ReadOptions toReadOptions(String cursor, CommandSpec spec, Stdio stdio) {
+    ReadOptions toReadOptions(String cursor, CommandSpec spec) {
         List<String> all = CommandBuilder.values(topics);
-        if (all.size() != 1 || all.get(0).matches("[^*]*\\*")) {
-            return ReadOptions.after(cursor).topics(patterns(spec)).limit(limit);
-        }
-        String only = all.get(0);
-        if (only.contains("*")) {
-            stdio.printError("warning: * is a wildcard only at the end of a topic, so --topic '" + only
-                    + "' matches only this exact text");
-        }
-        return ReadOptions.after(cursor).topic(only).limit(limit);
+        return all.size() == 1 && !all.get(0).contains("*")
+                ? ReadOptions.after(cursor).topic(all.get(0)).limit(limit)
+                : ReadOptions.after(cursor).topics(patterns(spec)).limit(limit);
     }
 
     TopicPatterns patterns(CommandSpec spec) {

@@ -109,7 +109,7 @@ final class TailSource {
             throw new ParameterException(
                     spec.commandLine(), (isTemporary ? "--temporary" : "--expire") + " needs --consumer");
         }
-        ReadOptions options = reader.toReadOptions(from, spec, stdio);
+        ReadOptions options = reader.toReadOptions(from, spec);
         return () -> new UnnamedConsumer(node.whenListening(
                 () -> ACCESS.subscribe(options, origins, node.addresses(), node.options(), stdio::printError)));
     }

@@ -63,7 +63,6 @@ public final class ApplyCommand extends ClientCommand {
     private boolean beforeStart;
     private boolean dryRun;
     private boolean isTemporary;
-    private boolean withholdsSecrets;
 
     public ApplyCommand(Stdio stdio) {
         super(stdio);
@@ -84,11 +83,6 @@ public final class ApplyCommand extends ClientCommand {
                                 + "use their names at once.",
                         on -> isTemporary = on)
                 .flag("--dry-run", "Print the differences. Write nothing, and run no command.", on -> dryRun = on)
-                .flag(
-                        "--withhold-secrets",
-                        "With --dry-run: decrypt nothing, so that an unreviewed template cannot reveal an "
-                                + "encrypted value.",
-                        on -> withholdsSecrets = on)
                 .option(with)
                 .option(
                         named("--as", "MEMBER", "With --dry-run: use the name and the tags of this member."),
@@ -147,8 +141,6 @@ public final class ApplyCommand extends ClientCommand {
     private void checkOptions() {
         if (!dryRun && (!member.isEmpty() || !CommandBuilder.values(with).isEmpty())) {
             throw usageError("--with and --as need --dry-run");
-        } else if (!dryRun && withholdsSecrets) {
-            throw usageError("--withhold-secrets needs --dry-run");
         } else if (beforeStart && (once || dryRun)) {
             throw usageError("--before-start cannot be combined with --once or --dry-run");
         } else if (isTemporary && (once || dryRun || beforeStart)) {
@@ -202,8 +194,7 @@ public final class ApplyCommand extends ClientCommand {
                                     layers,
                                     new SingleRead(layers, node, ClientIdentity.INSPECTING, "", log(job)).first(),
                                     undeployed,
-                                    log(job),
-                                    withholdsSecrets)
+                                    log(job))
                             .print(stdio.out());
                     return true;
                 }))

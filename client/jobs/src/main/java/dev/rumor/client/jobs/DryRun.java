@@ -22,16 +22,11 @@ import org.jspecify.annotations.NullMarked;
 
 /// Prints how the files of a job would change. It never prints a decrypted value, or an installed file with secrets.
 ///
-/// @param undeployed see [Layers#merge]
-/// @param withholdsSecrets whether templates get only placeholders, also if they then fail. A template with the real
-///     secrets can reveal them through the line of its error, the names of the changed files, or the exit code.
+/// @param undeployed see [Layers#merge]. Nobody may have reviewed these keys, so their templates get only placeholders.
+///     With the real secrets, a template can reveal them through its error, the changed files, or the exit code.
 @NullMarked
 record DryRun(
-        Layers layers,
-        JobSources.State state,
-        Map<String, Map<String, byte[]>> undeployed,
-        Consumer<String> log,
-        boolean withholdsSecrets) {
+        Layers layers, JobSources.State state, Map<String, Map<String, byte[]>> undeployed, Consumer<String> log) {
 
     void print(Output out) throws StepFailure {
         Job job = layers.job();
@@ -41,8 +36,10 @@ record DryRun(
         try {
             compare(masking, data, new KeyDiff(out, false, HiddenValues.NONE));
         } catch (StepFailure masked) {
-            if (withholdsSecrets && job.identity().isPresent()) {
-                throw new StepFailure(masked.reason() + "; with --withhold-secrets, each secret is a placeholder");
+            if (!undeployed.isEmpty() && job.identity().isPresent()) {
+                throw new StepFailure(
+                        masked.reason() + "; with --with, each secret is a placeholder, so leave numbers and"
+                                + " switches unencrypted in a document of SOPS");
             } else if (job.identity().filter(Files::isReadable).isEmpty()) {
                 throw masked;
             }

@@ -65,7 +65,7 @@ class JobDirectoriesTest extends JobScenario {
     private String dryRun() throws IOException, StepFailure {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         JobSources.State state = new JobSources.State(state(), Optional.of(HOST), instances, false);
-        new DryRun(new Layers(job(), HOST), state, Map.of(), log::add, false)
+        new DryRun(new Layers(job(), HOST), state, Map.of(), log::add)
                 .print(Stdio.of(InputStream.nullInputStream(), out, OutputStream.nullOutputStream())
                         .out());
         return out.toString(UTF_8);

@@ -59,7 +59,7 @@ class SecretTemplatesIT extends JobScenario {
         assertThat(update()).contains("would be the same file");
     }
 
-    /// The first line of each template fails with a placeholder, so a dry run without the option decrypts.
+    /// The first line of each template fails with a placeholder, and its other lines would reveal the secret.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -67,37 +67,35 @@ class SecretTemplatesIT extends JobScenario {
                 "{% if pin == 1 %}{{ absent }}{% endif %}\n{{ absent }}",
                 "{% if pin == 1 %}changed{% endif %}"
             })
-    void withheldSecretsHaveNoEffectOnADryRun(String test) throws Exception {
+    void secretsHaveNoEffectOnTheDryRunOfACheckout(String test) throws Exception {
         settings += "files = ['*.peb']\n";
         set("base/f.peb", "");
         String template = "{% set pin = key('pin.age') | int %}\n" + test;
         String one = encrypt("1");
         String two = encrypt("2");
-        assertThat(dryRun(template, one, false)).isNotEqualTo(dryRun(template, two, false));
-        assertThat(dryRun(template, one, true))
-                .isEqualTo(dryRun(template, two, true))
-                .contains("f.peb, line 1", "--withhold-secrets");
+        assertThat(dryRun(template, one))
+                .isEqualTo(dryRun(template, two))
+                .contains("f.peb, line 1", "each secret is a placeholder");
     }
 
     @Test
     void aDryRunShowsTheChangedLinesWithPlaceholders() throws Exception {
         settings += "files = ['*.peb']\n";
         set("base/f.peb", "old");
-        assertThat(dryRun("pin {{ key('pin.age') }}", encrypt("hunter2"), true))
+        assertThat(dryRun("pin {{ key('pin.age') }}", encrypt("hunter2")))
                 .contains("old", "pin SECRET", "would change 1 file")
                 .doesNotContain("hunter2");
     }
 
     /// Returns all output. A placeholder depends only on the ciphertext, and becomes `SECRET`.
-    private String dryRun(String template, String secret, boolean withholdsSecrets) throws Exception {
+    private String dryRun(String template, String secret) throws Exception {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         Stdio stdio = Stdio.of(InputStream.nullInputStream(), output, output);
         Map<String, byte[]> checkout =
                 Map.of("base/f.peb", template.getBytes(UTF_8), "base/pin.age", secret.getBytes(UTF_8));
         JobSources.State state = new JobSources.State(state(), Optional.empty(), instances, false);
         try {
-            new DryRun(new Layers(job(), HOST), state, Map.of("base/", checkout), stdio::printError, withholdsSecrets)
-                    .print(stdio.out());
+            new DryRun(new Layers(job(), HOST), state, Map.of("base/", checkout), stdio::printError).print(stdio.out());
         } catch (StepFailure e) {
             stdio.printError(e.reason());
         }

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.deploy;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
+import dev.rumor.client.KeyUsage;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -21,8 +22,8 @@ public final class UsageCommand extends ClientCommand {
         "Show the clients that use a key or a prefix, on all hosts.",
         "",
         "A client uses a key if it watches the key, or has read it in the last 30 days. The command shows the write "
-                + "that each client has received, and whether the command of a watcher has applied it. It also lists "
-                + "the hosts whose clients are not known.",
+                + "that each client has received, and whether the command of a watcher has applied it. If the clients "
+                + "of a host are not known, it names the host, and exits with code 4.",
         "",
         "To see the output of a failed command, you need the right admin, or the watcher needs --share-output.",
         ""
@@ -60,17 +61,22 @@ public final class UsageCommand extends ClientCommand {
             throw usageError("--host needs --forget and the name of a member");
         }
         boolean isPrefix = prefix != null || asked.endsWith("/");
+        boolean isComplete = true;
         try (RumorClient client = node.connect()) {
             if (forgotten != null) {
                 printForgotten(forgotten, client.forgetReader(asked, isPrefix, forgotten, host == null ? "" : host));
-            } else if (json) {
-                stdio.out().println(UsageJson.format(client.usage(asked, isPrefix)));
             } else {
-                UsagePrinter.print(client.usage(asked, isPrefix), stdio.out());
+                KeyUsage usage = client.usage(asked, isPrefix);
+                isComplete = usage.isComplete();
+                if (json) {
+                    stdio.out().println(UsageJson.format(usage));
+                } else {
+                    UsagePrinter.print(usage, stdio.out());
+                }
             }
         }
         stdio.out().flush();
-        return ExitCode.DONE.number();
+        return (isComplete ? ExitCode.DONE : ExitCode.TIMED_OUT).number();
     }
 
     private void printForgotten(String client, List<String> hosts) {
