@@ -6,6 +6,7 @@ import dev.rumor.client.security.Certificates;
 import dev.rumor.client.text.UserText;
 import dev.rumor.security.PrivateFiles;
 import dev.rumor.security.SecretAuthority;
+import dev.rumor.settings.HttpHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +25,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Print the certificate with which HTTPS clients verify all daemons.",
             "",
-            "For a daemon with --https-authority, it is valid for the names in --http-hosts, except those in its "
-                    + "https.crt. It does not contain the secret.",
+            "It is valid for the server name " + HttpHosts.ANY_DAEMON + ". It does not contain the secret.",
             "",
             "  rumor authority --secret-file cluster.secret > ca.crt",
             ""

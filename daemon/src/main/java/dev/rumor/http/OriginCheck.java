@@ -1,6 +1,7 @@
 package dev.rumor.http;
 
 import dev.rumor.client.ErrorCode;
+import dev.rumor.settings.HttpHosts;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -126,6 +127,7 @@ final class OriginCheck {
                 || NetUtil.isValidIpV4Address(name)
                 || NetUtil.isValidIpV6Address(name)
                 || name.endsWith("." + LOCALHOST)
+                || name.equals(HttpHosts.ANY_DAEMON)
                 || hostNames.contains(name);
     }
 

@@ -70,6 +70,25 @@ class AuthorityCommandTest {
     }
 
     @Test
+    void oneNameVerifiesEachDaemonWithoutASetting() throws Exception {
+        try (DaemonNode node = start("n1", "", false)) {
+            connect(node, authority, "daemon.rumor.internal");
+        }
+        Files.writeString(secret, NEW);
+        try (DaemonNode stranger = start("n2", "", false)) {
+            assertRefused(stranger, authority, "daemon.rumor.internal");
+        }
+    }
+
+    @Test
+    void aNameThatTlsForbidsIsRefusedOnlyIfTheAuthorityMustCertifyIt() throws IOException {
+        for (String name : List.of("shop_rumor.internal", "rumor-.internal", "x".repeat(64))) {
+            assertThatThrownBy(() -> start("n1", "rumor," + name)).hasMessageContainingAll(name, "network alias");
+        }
+        start("n1", "shop_rumor.internal", false).close();
+    }
+
+    @Test
     void aCopyOfHttpsCrtRemainsValidForItsNames() throws Exception {
         start("n1", "").close();
         Path copy = Files.copy(directory.resolve("n1/https.crt"), directory.resolve("copy.crt"));

@@ -81,6 +81,16 @@ public final class NodeConfig {
         if (!isSecured() && find(NodeSettings.ACCESS_FILE).isPresent()) {
             throw new IllegalArgumentException("access-file needs secret-file or tls-cert");
         }
+        certifiedHosts().forEach(HttpHosts::checkForHttps);
+    }
+
+    private List<String> certifiedHosts() {
+        List<String> hosts = new ArrayList<>(List.of(HttpHosts.ANY_DAEMON));
+        if (find(NodeSettings.SECRET_FILE).isPresent()
+                && find(HttpHosts.AUTHORITY).orElse(false)) {
+            find(HttpHosts.SETTING).ifPresent(hosts::addAll);
+        }
+        return hosts;
     }
 
     /// Whether the node has a secret or a certificate.
@@ -115,9 +125,7 @@ public final class NodeConfig {
                 find(NodeSettings.ACCESS_FILE),
                 dataDir(),
                 hosts,
-                find(HttpHosts.SETTING)
-                        .filter(_ -> find(HttpHosts.AUTHORITY).orElse(false))
-                        .orElse(List.of()));
+                certifiedHosts());
     }
 
     private static long retainHard(ConfigSources sources) {

@@ -87,7 +87,7 @@ public final class NodeSecurity implements Authenticator {
                         ? SelfSigned.open(directory.get(), options.hosts())
                         : SelfSigned.generate(options.hosts());
                 yield new Reloaded<>(
-                        List.of(file), "secret", () -> TlsMaterial.ofSecret(file, https, options.httpHosts()));
+                        List.of(file), "secret", () -> TlsMaterial.ofSecret(file, https, options.httpHosts(), key));
             }
             case Authority files ->
                 new Reloaded<>(

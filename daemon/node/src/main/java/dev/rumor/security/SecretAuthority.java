@@ -1,13 +1,11 @@
 package dev.rumor.security;
 
-import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Encoding;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -89,11 +87,7 @@ public final class SecretAuthority {
                 .addExtension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(id))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
                 .addExtension(Extension.subjectAlternativeName, false, SelfSigned.names(hosts)));
-        try {
-            return new CertifiedKey(own.key(), Certificates.decode(issued));
-        } catch (CertificateException e) {
-            throw new IOException("cannot create a certificate: " + e.getMessage(), e);
-        }
+        return SelfSigned.withCertificate(own, issued);
     }
 
     private X509v3CertificateBuilder begin(byte[] serial, X500Name subject, SubjectPublicKeyInfo subjectKey) {

@@ -49,7 +49,7 @@ final class SelfSigned {
     private static final String KEY_FILE = "https.key";
 
     /// From RFC 8410.
-    private static final ASN1ObjectIdentifier ED25519 = new ASN1ObjectIdentifier("1.3.101.112");
+    static final ASN1ObjectIdentifier ED25519 = new ASN1ObjectIdentifier("1.3.101.112");
 
     /// Reads the certificate for HTTPS from the data directory, or creates it.
     static CertifiedKey open(Path directory, List<String> hosts) throws IOException {
@@ -71,6 +71,15 @@ final class SelfSigned {
         return Files.exists(certificate)
                 ? Optional.of(CertifiedKey.read(certificate, directory.resolve(KEY_FILE)))
                 : Optional.empty();
+    }
+
+    /// The same key with another certificate.
+    static CertifiedKey withCertificate(CertifiedKey own, byte[] certificate) throws IOException {
+        try {
+            return new CertifiedKey(own.key(), Certificates.decode(certificate));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot create a certificate: " + e.getMessage(), e);
+        }
     }
 
     static String pem(String type, byte[] bytes) {

@@ -43,8 +43,8 @@ final class TlsContext extends SslContext {
         this(role, keyManagers(own), trust, own.getFirst().key() instanceof EdECKey);
     }
 
-    TlsContext(HttpsKeys keys) throws IOException {
-        this(Role.SERVER, new KeyManager[] {keys}, new TrustManager[0], false);
+    TlsContext(Role role, HttpsKeys keys, TrustManager... trust) throws IOException {
+        this(role, new KeyManager[] {keys}, trust, false);
     }
 
     private TlsContext(Role role, KeyManager[] keys, TrustManager[] trust, boolean prefersEd25519) throws IOException {

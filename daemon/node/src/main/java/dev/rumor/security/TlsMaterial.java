@@ -14,6 +14,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -34,20 +35,26 @@ record TlsMaterial(
         SslContext https,
         List<X509Certificate> httpsChain) {
 
-    static TlsMaterial ofSecret(Path file, CertifiedKey https, List<String> httpHosts) throws IOException {
+    static TlsMaterial ofSecret(Path file, CertifiedKey https, List<String> httpHosts, NodeKey key) throws IOException {
         ClusterSecrets secrets = ClusterSecrets.read(file);
         // Every host that connects receives one of these certificates, so they contain no name.
         CertifiedKey own = SelfSigned.generateEd25519();
         // Not every TLS library of a client supports Ed25519.
         CertifiedKey forClients = SelfSigned.generate(List.of());
+        List<NodeKey> keys = secrets.privateKeys().stream().map(NodeKey::new).toList();
+        HttpsKeys httpsKeys = new HttpsKeys(
+                https,
+                Stream.concat(keys.stream(), Stream.of(key)).toList(),
+                secrets.authoritySeeds().getFirst(),
+                httpHosts);
         return new TlsMaterial(
-                secrets.privateKeys().stream().map(NodeKey::new).toList(),
+                keys,
                 secrets.warnings(),
                 List.of(),
                 new byte[0],
                 accepting(List.of(own, forClients)),
                 connecting(own),
-                new TlsContext(new HttpsKeys(https, secrets.authoritySeeds().getFirst(), httpHosts)),
+                new TlsContext(Role.SERVER, httpsKeys),
                 https.chain());
     }
 
@@ -61,8 +68,8 @@ record TlsMaterial(
                 throw new CertificateException("the certificate is for node '" + owner + "', not for '" + name + "'");
             }
             byte[] admission = Admission.create(own, cluster, name, key.publicKey());
-            SslContext https =
-                    new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, List.of(own), trustManagers(authorities));
+            HttpsKeys keys = new HttpsKeys(own, List.of(key), new byte[0], List.of());
+            SslContext https = new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, keys, trustManagers(authorities));
             return new TlsMaterial(
                     List.of(),
                     List.of(),

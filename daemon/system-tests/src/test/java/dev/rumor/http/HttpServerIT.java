@@ -558,6 +558,7 @@ class HttpServerIT {
                 "localhost",
                 "n1:7500",
                 "RUMOR.example.org.:80",
+                "daemon.rumor.internal:7500",
                 "a.localhost")) {
             assertThat(request("GET /items/1 HTTP/1.1\r\nHost: " + host + "\r\n\r\n"))
                     .endsWith("item [1]\n");
