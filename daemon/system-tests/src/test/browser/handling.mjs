@@ -73,7 +73,7 @@ await open(`${url}#/broadcasts`, { viewport }, async page => {
   for await (const text of stream.body.pipeThrough(new TextDecoderStream())) {
     if (record = (lines += text).match(/"id":"([^"]+)"/)) break;
   }
-  assert.ok((await fetch(`${url}v1/consumers/mailer/ack`, { method: "POST", body: record[1] })).ok);
+  assert.ok((await fetch(`${url}v1/consumers/mailer/ack?process=${stream.headers.get("rumor-process")}`, { method: "POST", body: record[1] })).ok);
   await shows(page, "#verdict.good", "handled on 1 of 1 host");
 
   await page.goto(`${url}#/record?id=${record[1].replace(/\/.*/, "/0000000000zz")}`);

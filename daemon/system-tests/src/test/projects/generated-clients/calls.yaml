@@ -40,7 +40,7 @@
 - { broadcast: { body: x, wait: "7" }, status: 503 }
 - { broadcast: { topic: auto, body: x, wait: handled, within: 5m }, status: 201, has: '"handled":true.*"reply":"done"' }
 - { broadcast: { topic: manual, body: x, wait: handled, within: 1ms }, status: 424, has: '"id":"[^/]+/(?<late>\w+).*"handled":false' }
-- { acknowledge: { name: manual, body: $origin/$late, outcome: failed, reason: no disk }, repeat: true, has: saved }
+- { acknowledge: { name: manual, process: $consumer, body: $origin/$late, outcome: failed, reason: no disk }, repeat: true, has: saved }
 - { handling: { origin: $origin, number: $late }, repeat: true, has: '"state":"failed"' }
 - { handling: { origin: $origin, number: $late, within: 1ms }, status: 424, has: '"handled":false.*"code":"not_reached"' }
 - { consumers: {}, has: '"reason":"no disk"' }

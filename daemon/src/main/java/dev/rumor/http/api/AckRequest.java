@@ -27,11 +27,8 @@ final class AckRequest {
         Outcome outcome = outcome(request);
         String body = new String(request.body(), UTF_8).strip();
         String[] ids = body.split("\\s+");
-        if (body.isEmpty() && request.parameter("process").isPresent()) {
+        if (body.isEmpty()) {
             return List.of(); // a sign of life
-        } else if (body.isEmpty()) {
-            throw HttpError.invalid(
-                    "the body must contain the field 'ack' of one or more lines, separated by white space");
         } else if (ids.length > MAX_IDS) {
             throw new HttpError(
                     ErrorCode.TOO_LARGE, "the body has " + ids.length + " ids, and the limit is " + MAX_IDS);

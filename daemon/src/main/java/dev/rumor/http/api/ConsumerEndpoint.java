@@ -109,6 +109,13 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
         });
     }
 
+    /// Behind a load balancer, another daemon would otherwise count the request for its own consumer of that name.
+    static long acknowledgingProcess(ApiRequest request) {
+        return process(request)
+                .orElseThrow(() -> HttpError.invalid(
+                        "the parameter 'process' is missing; pass the value of the header Rumor-Process"));
+    }
+
     private static Duration expiry(String text) {
         return Quantity.parseDuration(text)
                 .orElseThrow(() -> HttpError.invalid(
@@ -144,7 +151,7 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                 consumers(request)
                         .acknowledge(
                                 nameToChange(request),
-                                process(request).orElse(0L),
+                                acknowledgingProcess(request),
                                 ANY_CONNECTION,
                                 AckRequest.parse(request),
                                 true),

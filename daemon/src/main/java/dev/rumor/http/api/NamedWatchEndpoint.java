@@ -85,10 +85,7 @@ final class NamedWatchEndpoint {
     }
 
     private ApiResponse acknowledge(ApiRequest request) {
-        long process = ConsumerEndpoint.process(request)
-                .orElseThrow(() -> HttpError.invalid(
-                        "the parameter 'process' is missing; pass the value of the header Rumor-Process"));
-        WatchKey key = key(request, process);
+        WatchKey key = key(request, ConsumerEndpoint.acknowledgingProcess(request));
         String cursor = new String(request.body(), UTF_8).strip();
         String refusal = refusal(request);
         if (cursor.isEmpty() && !refusal.isEmpty()) {

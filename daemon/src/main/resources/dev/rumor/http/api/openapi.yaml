@@ -915,9 +915,10 @@ paths:
         - { $ref: "#/components/parameters/consumer" }
         - name: process
           in: query
+          required: true
           description: |
-            The header `Rumor-Process` of the response with the records. A temporary consumer needs it. The status is
-            404 if the consumer of this node has no such process.
+            The header `Rumor-Process` of the response with the records. The status is 404 if the consumer of this
+            node has no such process.
           schema: { $ref: "#/components/schemas/Process" }
         - name: outcome
           in: query

@@ -64,8 +64,8 @@ class HttpBatchesIT {
                 .toList();
     }
 
-    private void acknowledge(Rumor node, String name, String query, String ids) {
-        assertStatus(http.send(node, "POST", "/v1/consumers/" + name + "/ack" + query, ids), 200, "saved");
+    private void acknowledge(Rumor node, HttpConsumer consumer, String query, String ids) {
+        assertStatus(http.send(node, "POST", consumer.ackPath(query), ids), 200, "saved");
     }
 
     private void awaitConsumers(Rumor node, int count) {
@@ -163,9 +163,9 @@ class HttpBatchesIT {
                 HttpConsumer mail = new HttpConsumer(http, sender, "mail", "?topics=news")) {
             awaitConsumers(sender, 2);
             var waiting = awaitHandled(sender, List.of("cache.a", "cache.b", "news", "cache.a", "cache.a"));
-            acknowledge(sender, "mail", "?reply=sent", mail.nextAck());
+            acknowledge(sender, mail, "?reply=sent", mail.nextAck());
             for (int k = 0; k < 4; k++) {
-                acknowledge(web, "purge", k == failed ? "?outcome=failed&reason=full" : "", purge.nextAck());
+                acknowledge(web, purge, k == failed ? "?outcome=failed&reason=full" : "", purge.nextAck());
             }
             assertStatus(waiting.get(), failed < 0 ? 201 : 424, "\"count\":5", "\"hosts\":2");
             assertThat(json(waiting.get()).get("consumers"))
@@ -182,7 +182,7 @@ class HttpBatchesIT {
         try (HttpConsumer purge = new HttpConsumer(http, node, "purge", "?topics=a")) {
             awaitConsumers(node, 1);
             var waiting = awaitHandled(node, List.of("b", "a"));
-            acknowledge(node, "purge", "", purge.nextAck());
+            acknowledge(node, purge, "", purge.nextAck());
             assertStatus(waiting.get(), 424, "\"handled\":false", "the topic 'b' has no consumer");
         }
     }
@@ -193,7 +193,7 @@ class HttpBatchesIT {
         try (HttpConsumer purge = new HttpConsumer(http, node, "purge", "?topics=a&topics=b")) {
             awaitConsumers(node, 1);
             var waiting = awaitHandled(node, List.of("a", "a", "b"));
-            acknowledge(node, "purge", "", purge.nextAck() + " " + purge.nextAck());
+            acknowledge(node, purge, "", purge.nextAck() + " " + purge.nextAck());
             new HttpConsumer(http, node, "purge", "?topics=a").close();
             assertStatus(waiting.get(), 424, "\"handled\":false");
         }
@@ -212,9 +212,9 @@ class HttpBatchesIT {
                     for (int k = 0; k < 63; k++) {
                         ids.append(purge.nextAck()).append(' ');
                     }
-                    acknowledge(web, "purge", "?" + purge.process(), ids.toString());
+                    acknowledge(web, purge, "", ids.toString());
                 }
-                acknowledge(web, "purge", "?outcome=" + outcome + "&" + purge.process(), purge.nextAck());
+                acknowledge(web, purge, "?outcome=" + outcome, purge.nextAck());
                 assertStatus(waiting.get(), outcome.equals("handled") ? 201 : 424, "\"state\":\"" + outcome);
             }
         }

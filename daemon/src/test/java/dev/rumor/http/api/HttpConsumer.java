@@ -46,6 +46,11 @@ final class HttpConsumer implements AutoCloseable {
         return "process=" + header("Rumor-Process");
     }
 
+    /// @param query empty, or parameters that begin with `?`
+    String ackPath(String query) {
+        return response().uri().getPath().replaceFirst("records$", "ack?") + process() + query.replace('?', '&');
+    }
+
     /// Null after the complete response.
     String line() throws IOException {
         return lines.readLine();

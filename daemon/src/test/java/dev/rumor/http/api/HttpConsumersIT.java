@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,7 @@ class HttpConsumersIT {
     @TempDir
     private Path directory;
 
+    private final Map<Rumor, HttpConsumer> newest = new HashMap<>();
     private final HttpTestClient http = new HttpTestClient();
     private final TestNodes nodes = new TestNodes(http::start);
 
@@ -48,11 +50,18 @@ class HttpConsumersIT {
     }
 
     private HttpConsumer consume(Rumor node) throws Exception {
-        return new HttpConsumer(http, node, "purge", "?topics=cache.*");
+        return consume(node, "?topics=cache.*");
     }
 
     private HttpConsumer consume(Rumor node, String query) throws Exception {
-        return new HttpConsumer(http, node, "purge", query);
+        HttpConsumer consumer = new HttpConsumer(http, node, "purge", query);
+        newest.put(node, consumer);
+        return consumer;
+    }
+
+    /// The path of an acknowledgement. Unless the query names a process, it is that of the node's newest consumer.
+    private String ack(Rumor node, String query) {
+        return query.contains("process=") ? ACK + query : newest.get(node).ackPath(query);
     }
 
     private static String send(Rumor node, String text) {
@@ -64,7 +73,7 @@ class HttpConsumersIT {
     }
 
     private void acknowledge(Rumor node, String query, String ids) {
-        HttpResponse<String> response = post(node, ACK + query, ids);
+        HttpResponse<String> response = post(node, ack(node, query), ids);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
@@ -98,7 +107,7 @@ class HttpConsumersIT {
             List<String> ids = List.of(send(first, "one"), send(first, "two"), send(first, "three"));
             assertThat(List.of(purge.nextAck(), purge.nextAck(), purge.nextAck()))
                     .isEqualTo(ids);
-            assertThat(post(first, ACK, " " + ids.get(0) + "\r\n" + ids.get(1) + "\n")
+            assertThat(post(first, ack(first, ""), " " + ids.get(0) + "\r\n" + ids.get(1) + "\n")
                             .body())
                     .isEqualTo("{\"saved\":true}\n");
         }
@@ -127,7 +136,7 @@ class HttpConsumersIT {
                         .isEqualTo("{\"removed_on\":[\"n1\"]}\n");
                 assertEnds(newer, "the consumer 'purge' was removed");
             }
-            assertRefused(post(node, ACK, id), 404, "this node has no consumer");
+            assertRefused(post(node, ack(node, ""), id), 404, "this node has no consumer");
             assertRefused(
                     http.send(node, "DELETE", "/v1/consumers/purge", ""), 404, "no consumer 'purge' on this node");
         }
@@ -189,7 +198,7 @@ class HttpConsumersIT {
     @Test
     void aFailedAttemptKeepsTheRecordAndAFailureEndsIt() throws Exception {
         Rumor node = nodes.start("n1");
-        try (HttpConsumer purge = new HttpConsumer(http, node, "purge", "?expire=2h")) {
+        try (HttpConsumer purge = consume(node, "?expire=2h")) {
             send(node, "one");
             String id = purge.nextAck();
             acknowledge(node, "?outcome=retrying&reason=busy", id);
@@ -247,7 +256,7 @@ class HttpConsumersIT {
                     .doesNotContain("expiry_ms");
             String id = send(node, "one");
             assertThat(List.of(first.nextAck(), second.nextAck())).containsOnly(id);
-            assertRefused(post(node, ACK, id), 400, "must name its process");
+            assertRefused(post(node, ACK, id), 400, "'process' is missing");
             assertRefused(post(node, RECORDS, ""), 400, "is temporary");
 
             acknowledge(node, "?" + first.process(), id);
@@ -385,13 +394,13 @@ class HttpConsumersIT {
         try (HttpConsumer purge = consume(right)) {
             send(right, "one");
             String id = purge.nextAck();
-            assertRefused(post(wrong, ACK, id), 404, explanation);
             assertRefused(post(wrong, ACK + "?" + purge.process(), id), 404, explanation);
 
             try (HttpConsumer namesake = consume(wrong)) {
                 String next = send(right, "two");
                 await().until(() -> namesake.nextAck().equals(next));
                 assertRefused(post(wrong, ACK + "?" + purge.process(), next), 404, explanation);
+                assertRefused(post(wrong, ACK, next), 400, "'process' is missing");
             }
             assertThat(result(right, id)).isEqualTo("waiting");
         }
@@ -407,16 +416,15 @@ class HttpConsumersIT {
                 ids.add(purge.nextAck());
             }
             String id = ids.getFirst();
-            assertRefused(post(node, ACK, ids.get(1)), 412, "acknowledge " + id + " before " + ids.get(1));
-            assertRefused(post(node, ACK, "n9~000000/000000000001"), 404, "has not received");
-            assertRefused(post(node, ACK, String.join(" ", ids)), 413, "1001 ids, and the limit is 1000");
-            assertRefused(post(node, ACK + "?reply=" + "x".repeat(1_025), id), 413, "the limit is 1024");
-            assertRefused(post(node, ACK, " "), 400, "the field 'ack'");
-            assertRefused(post(node, ACK, id + " next"), 400, "'next' is not a record id");
-            assertRefused(post(node, ACK + "?outcome=done", id), 400, "handled, failed, skipped or retrying");
-            assertRefused(post(node, ACK + "?reason=x", id), 400, "needs 'outcome'");
-            assertRefused(post(node, ACK + "?outcome=failed&reply=x", id), 400, "use 'reason'");
-            assertRefused(post(node, ACK + "?outcome=retrying", id + " " + ids.get(1)), 400, "one id");
+            assertRefused(post(node, ack(node, ""), ids.get(1)), 412, "acknowledge " + id + " before " + ids.get(1));
+            assertRefused(post(node, ack(node, ""), "n9~000000/000000000001"), 404, "has not received");
+            assertRefused(post(node, ack(node, ""), String.join(" ", ids)), 413, "1001 ids, and the limit is 1000");
+            assertRefused(post(node, ack(node, "?reply=" + "x".repeat(1_025)), id), 413, "the limit is 1024");
+            assertRefused(post(node, ack(node, ""), id + " next"), 400, "'next' is not a record id");
+            assertRefused(post(node, ack(node, "?outcome=done"), id), 400, "handled, failed, skipped or retrying");
+            assertRefused(post(node, ack(node, "?reason=x"), id), 400, "needs 'outcome'");
+            assertRefused(post(node, ack(node, "?outcome=failed&reply=x"), id), 400, "use 'reason'");
+            assertRefused(post(node, ack(node, "?outcome=retrying"), id + " " + ids.get(1)), 400, "one id");
             assertThat(result(node, id)).isEqualTo("waiting");
 
             acknowledge(node, "", String.join("\n", ids.subList(0, AckRequest.MAX_IDS)));

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -91,18 +92,23 @@ class HttpSecurityIT {
     }
 
     private Iterator<String> events(Token token, String path) throws Exception {
-        return events(token, "GET", path);
+        return events(stream(token, "GET " + path));
     }
 
-    private Iterator<String> events(Token token, String method, String path) throws Exception {
+    private HttpResponse<Stream<String>> stream(Token token, String line) throws Exception {
         return client.send(
-                        request(token, method + " " + path)
-                                .header("Accept", "text/event-stream")
-                                .build(),
-                        BodyHandlers.ofLines())
-                .body()
+                request(token, line).header("Accept", "text/event-stream").build(), BodyHandlers.ofLines());
+    }
+
+    private static Iterator<String> events(HttpResponse<Stream<String>> stream) {
+        return stream.body()
                 .filter(line -> line.contains("\"payload\"") || line.contains("\"key\""))
                 .iterator();
+    }
+
+    private static String ack(HttpResponse<?> records, String id) {
+        return "POST " + records.uri().getPath().replace("records", "ack") + "?process="
+                + records.headers().firstValue("Rumor-Process").orElseThrow() + " " + id;
     }
 
     private void expect(int status, Token token, String... lines) throws Exception {
@@ -175,8 +181,10 @@ class HttpSecurityIT {
     @Test
     void aConsumerNeedsOnlyTheRightToReadAndBelongsToItsClient() throws Exception {
         start("read orders.*", false);
-        Iterator<String> own = events(billing, "POST", "/v1/consumers/own/records?topics=orders.*");
-        Iterator<String> other = events(admin, "POST", "/v1/consumers/other/records?topics=wages");
+        var ownStream = stream(billing, "POST /v1/consumers/own/records?topics=orders.*");
+        var otherStream = stream(admin, "POST /v1/consumers/other/records?topics=wages");
+        Iterator<String> own = events(ownStream);
+        Iterator<String> other = events(otherStream);
         expect(201, admin, "POST /v1/broadcast?topic=wages x", "POST /v1/broadcast?topic=orders.new x");
         String order = HttpTestClient.json(own.next()).get("ack").asString();
         String wage = HttpTestClient.json(other.next()).get("ack").asString();
@@ -185,12 +193,12 @@ class HttpSecurityIT {
                 billing,
                 "POST /v1/consumers/all/records",
                 "POST /v1/consumers/other/records?topics=orders.*",
-                "POST /v1/consumers/other/ack " + wage,
+                ack(otherStream, wage),
                 "DELETE /v1/consumers/other",
                 "GET /v1/handling/" + wage,
                 "GET /v1/records?topics=wages*",
                 "POST /v1/broadcast?topic=orders.new&wait=handled x");
-        expect(200, billing, "POST /v1/consumers/own/ack " + order, "GET /v1/handling/" + order);
+        expect(200, billing, ack(ownStream, order), "GET /v1/handling/" + order);
         assertThat(send(billing, "GET /v1/consumers").body())
                 .contains("orders.*")
                 .doesNotContain("wages");

@@ -286,10 +286,10 @@ class OpenApiIT {
             assertThat(late.statusCode()).isEqualTo(424);
             JsonNode record = consumer.next();
             String id = record.get("ack").asString();
-            change(node, "POST", path + "/ack", "?outcome=retrying&reason=busy", id, 200);
+            change(node, "POST", path + "/ack", "?outcome=retrying&reason=busy&" + consumer.process(), id, 200);
             get(node, "/v1/consumers", "/v1/consumers", 200);
-            change(node, "POST", path + "/ack", "?reply=done", id, 200);
-            change(node, "POST", path + "/ack", "", id.replaceAll("/.*", "/w00000000000"), 404);
+            change(node, "POST", path + "/ack", "?reply=done&" + consumer.process(), id, 200);
+            change(node, "POST", path + "/ack", "?" + consumer.process(), id.replaceAll("/.*", "/w00000000000"), 404);
             get(node, "/v1/handling/{origin}/{number}", "/v1/handling/" + id, 200);
             change(node, "DELETE", path, "", "", 200);
             change(node, "DELETE", path, "", "", 404);

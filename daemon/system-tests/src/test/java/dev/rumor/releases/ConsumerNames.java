@@ -70,9 +70,10 @@ record ConsumerNames(OutputNames output, Path directory, Host host, Host other) 
             output.command(host, "broadcast", "--topic=pages.home", "text");
             JsonNode record = OutputNames.parse(lines.next());
             String id = record.get("ack").asString();
+            String process = response.headers().firstValue("Rumor-Process").orElseThrow();
             output.addResponse(
                     "POST /v1/consumers/NAME/ack",
-                    host.send("POST", "/v1/consumers/web/ack", id, BodyHandlers.ofString()));
+                    host.send("POST", "/v1/consumers/web/ack?process=" + process, id, BodyHandlers.ofString()));
             output.addResponse(
                     "DELETE /v1/consumers/NAME", host.send("DELETE", "/v1/consumers/web", "", BodyHandlers.ofString()));
             Stream.of(record, OutputNames.parse(lines.next()))

@@ -90,11 +90,12 @@ class GeneratedClientsIT {
         Process client =
                 new ProcessBuilder(command).redirectError(errors.toFile()).start();
         try (TestJob job = new TestJob(node, "web", "jobs/");
-                HttpConsumer _ = new HttpConsumer(http, node, "manual", "?topics=manual");
+                HttpConsumer manual = new HttpConsumer(http, node, "manual", "?topics=manual");
                 HttpConsumer auto = new HttpConsumer(http, node, "auto", "?topics=auto");
                 HttpConsumer shop = new HttpConsumer(http, node, "/v1/watches/shop/keys?prefix=flags/")) {
             shop.next();
             variables.put("process", shop.header("Rumor-Process"));
+            variables.put("consumer", manual.header("Rumor-Process"));
             variables.put("ack", shop.nextAck());
             job.succeed();
             Thread.ofVirtual().start(() -> handleAll(node, auto));
@@ -122,7 +123,7 @@ class GeneratedClientsIT {
     private void handleAll(Rumor node, HttpConsumer consumer) {
         try {
             while (true) {
-                http.send(node, "POST", "/v1/consumers/auto/ack?reply=done", consumer.nextAck());
+                http.send(node, "POST", consumer.ackPath("?reply=done"), consumer.nextAck());
             }
         } catch (IOException closed) {
             // The test has ended.
