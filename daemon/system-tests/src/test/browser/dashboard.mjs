@@ -8,7 +8,7 @@ export async function press(page, ...buttons) {
   for (const name of buttons) await page.getByRole("button", { name, exact: true }).first().click();
 }
 
-// Fails if the page reports an error or contacts another host. The API answers 404 and 412 in normal use, and
+// Fails if the page reports an error or contacts another host. The API answers 404, 412 and 424 in normal use, and
 // /ready answers 503. The options are those of a browser context, a `bearer` value, a `refusedKey`, which gets 400,
 // and an `unavailablePath`, which gets 503.
 export async function open(url, { bearer, refusedKey, unavailablePath, ...options }, check) {
@@ -19,7 +19,7 @@ export async function open(url, { bearer, refusedKey, unavailablePath, ...option
   const isExpected = message => message.location().url.endsWith("/ready") && /status of 503/.test(message.text())
     || unavailablePath && message.location().url.endsWith(unavailablePath) && /status of 503/.test(message.text())
     || refusedKey && message.location().url.includes(encodeURIComponent(refusedKey)) && /status of 400/.test(message.text())
-    || message.location().url.includes("/v1/") && /status of (404|412)/.test(message.text());
+    || message.location().url.includes("/v1/") && /status of (404|412|424)/.test(message.text());
   page.setDefaultTimeout(60_000);
   page.on("pageerror", error => errors.push(error.stack));
   page.on("console", message => message.type() === "error" && !isExpected(message) && errors.push(message.text()));
