@@ -94,7 +94,7 @@ class ApplicationCommandsTest {
     private Result deploy(String value) throws IOException {
         Path input = Files.createDirectories(home.resolve("input"));
         Files.writeString(input.resolve("checkout"), value);
-        return run(n1, "deploy --prefix flags/ --soak 200ms " + input);
+        return run(n1, "deploy --prefix flags/ --soak 200ms --show-values " + input);
     }
 
     @Test

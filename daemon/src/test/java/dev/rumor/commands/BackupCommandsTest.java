@@ -116,7 +116,7 @@ class BackupCommandsTest {
             run(0, each);
         }
 
-        assertThat(run(0, "restore FILE --prefix app/ --dry-run")).isEqualTo("""
+        assertThat(run(0, "restore FILE --prefix app/ --dry-run --show-values")).isEqualTo("""
                 - app/a  2
                 + app/a  1
                 + app/flags  f

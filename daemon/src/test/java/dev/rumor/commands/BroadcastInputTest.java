@@ -148,10 +148,10 @@ class BroadcastInputTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all", "handled"})
-    void emptyInputWithAWaitGetsAMessage(String wait) {
-        Result result = run(node, "broadcast --topic t --wait " + wait);
-        assertThat(result.code()).isZero();
+    @ValueSource(strings = {"--wait all", "--wait handled", "--wait all --file /dev/null", "--whole"})
+    void anEmptyInputIsNoMessage(String options) {
+        Result result = run(node, "broadcast --topic t " + options);
+        assertThat(result.code()).isEqualTo(2);
         assertThat(result.err()).startsWith("rumor: the input is empty, so nothing was broadcast");
     }
 }

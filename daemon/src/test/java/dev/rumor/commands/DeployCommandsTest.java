@@ -140,7 +140,7 @@ class DeployCommandsTest {
         write("edited", "2\033[2J");
         String deploy = "deploy DIR --prefix git/ --prune";
 
-        assertThat(run(0, deploy + " --dry-run")).isEqualTo("""
+        assertThat(run(0, deploy + " --dry-run --show-values")).isEqualTo("""
             - git/edited  1
             + git/edited  2\\u001b[2J
             + git/new  1
@@ -237,7 +237,7 @@ class DeployCommandsTest {
         watch("fail/");
         write("k", "bad");
 
-        assertThat(run(1, "deploy DIR --prefix fail/"))
+        assertThat(run(1, "deploy DIR --prefix fail/ --show-values"))
                 .contains("n1 failed", "  | line 1\n", "line 2", "rumor usage fail/k")
                 .doesNotContain("\033");
         assertThat(run(0, "usage fail/k")).contains("  | line 1\n").doesNotContain("\033");
@@ -259,52 +259,76 @@ class DeployCommandsTest {
     }
 
     private String runHiding(int expectedCode, String command) throws Exception {
-        String output = run(expectedCode, command + " --hide-values */k,*/k.*");
+        String output = run(expectedCode, command);
         assertThat(output).as(command).doesNotContain("s3cret", "value_base64");
         return output;
     }
 
     @Test
-    void noDiffShowsAHiddenValue() throws Exception {
+    void aDiffShowsValuesOnlyOnATerminalOrOnRequest() throws Exception {
         run(0, "set diff/k old-s3cret");
         run(0, "set diff/k.gone s3cret");
+        run(0, "set diff/same 1");
         run(0, "backup DIR/.backup");
         write("k", "new-s3cret");
-        write("open", "visible");
+        write("same", "1");
         Files.write(directory.resolve("k.bin"), new byte[] {-1});
         String input = " DIR --prefix diff/ --prune";
-        assertThat(runHiding(0, "deploy" + input + " --dry-run --json")).contains("\"value_hidden\":true", "visible");
-        assertThat(runHiding(0, "import" + input + " --dry-run")).contains("+ diff/k.bin  (hidden)", "visible");
-        assertThat(runHiding(0, "deploy" + input)).contains("- diff/k  (hidden)\n+ diff/k  (hidden)\n", "visible");
+        assertThat(runHiding(0, "deploy" + input + " --dry-run --json")).contains("\"value_hidden\":true");
+        assertThat(run(0, "deploy" + input + " --dry-run --json --show-values")).contains("old-s3cret", "new-s3cret");
+        assertThat(runHiding(0, "deploy" + input)).contains("~ diff/k\n", "+ diff/k.bin\n", "- diff/k.gone\n");
 
+        write("k", "next-s3cret");
+        write(".job.toml", "sources = ['diff/']\nfiles = ['k']");
         for (String command : List.of(
-                "history diff/k",
-                "history diff/k --json",
-                "history --prefix diff/ --diff",
+                "deploy" + input + " --dry-run",
+                "import" + input + " --dry-run",
                 "revert diff/k --dry-run",
                 "delete --prefix diff/ --dry-run",
-                "restore DIR/.backup --prefix diff/ --yes")) {
-            assertThat(runHiding(0, command)).contains("hidden");
+                "apply DIR/.job.toml --dry-run",
+                "restore DIR/.backup --prefix diff/ --dry-run")) {
+            assertThat(runHiding(0, command)).containsPattern("(?m)^[-+~] (diff/)?k$");
+            assertThat(start(Set.of(0, 1), command).end(0)).doesNotContain("s3cret");
+            assertThat(start(Set.of(0, 2), command).end(0)).doesNotContain("s3cret");
+            assertThat(start(Set.of(1, 2), command).end(0)).contains("new-s3cret");
+            assertThat(run(0, command + " --show-values")).contains("new-s3cret");
         }
+        runHiding(0, "restore DIR/.backup --prefix diff/ --yes");
+        assertThat(run(0, "history diff/k --diff")).contains("new-s3cret");
     }
 
     @Test
-    void noErrorQuotesAHiddenValue() throws Exception {
+    void theErrorOfATemplateQuotesAValueOnlyOnRequest() throws Exception {
+        run(0, "set render/k s3cret");
+        run(0, "set render/f.peb {{key('k')|int}}");
+        write(".job.toml", "sources = ['render/']");
+
+        assertThat(runHiding(1, "apply DIR/.job.toml --dry-run")).contains("f.peb, line 1: expected a number");
+        assertThat(run(1, "apply DIR/.job.toml --dry-run --show-values")).contains("not 's3cret'");
+    }
+
+    @Test
+    void anErrorQuotesAValueOnlyOnRequest() throws Exception {
         write("k.json", "\ns3cret");
-        assertThat(run(1, "deploy DIR --prefix quote/ --hide-values quote/other"))
-                .contains("s3cret");
+        assertThat(run(1, "deploy DIR --prefix quote/ --show-values")).contains("s3cret");
         assertThat(runHiding(1, "deploy DIR --prefix quote/")).contains("k.json", "line 2", "--skip-syntax-check");
 
         write(".schema", "{\"additionalProperties\": {\"type\": \"string\"}}");
-        run(0, "schema set quote/ --json-schema DIR/.schema");
         write("k.json", "{\"s3cret\": 1}");
+        run(0, "set quote/old --file DIR/k.json");
+        for (String format : List.of("", " --json")) {
+            String command = "schema set quote/ --json-schema DIR/.schema" + format;
+            assertThat(runHiding(0, command)).contains("quote/old", "--show-values");
+            assertThat(run(0, command + " --show-values")).contains("s3cret");
+        }
         write(".yaml", "k: *s3cret");
         for (String command : List.of(
                 "deploy DIR --prefix quote/",
                 "import DIR --prefix quote/",
+                "set quote/k --file DIR/k.json",
                 "rollout start quote/k --file DIR/k.json",
                 "deploy DIR/.yaml --prefix quote/")) {
-            assertThat(run(1, command)).contains("s3cret");
+            assertThat(run(1, command + " --show-values")).contains("s3cret");
             assertThat(runHiding(1, command)).containsAnyOf("the rule 'quote/'", "line 1");
         }
     }
@@ -325,30 +349,19 @@ class DeployCommandsTest {
         run(0, "service add web --port 80 --check-ttl 1h");
         run(0, "service report web");
         write("k", "s3cret");
-        Running deploy = start("deploy DIR --prefix check/ --service web --soak 1h --hide-values check/");
+        Running deploy = start("deploy DIR --prefix check/ --service web --soak 1h");
         await().until(() -> start("get check/k").code().get() == 0);
 
         run(0, "service report web --status critical --output s3cret");
 
         assertThat(deploy.end(1)).contains("'service:web' failed").doesNotContain("s3cret");
-        assertThat(run(0, "rollout status")).contains("s3cret");
+        assertThat(run(0, "rollout status --show-values")).contains("s3cret");
         for (String format : List.of("", " --json")) {
             runHiding(0, "rollout list" + format);
             runHiding(0, "rollout status" + format);
             runHiding(1, "rollout status --follow" + format);
             runHiding(6, "rollout undo " + deploy.id() + format);
         }
-    }
-
-    @Test
-    void aPatternThatNamesAFileInsteadOfAKeyStopsTheCommand() throws Exception {
-        write("db/k", "s3cret");
-        String deploy = "deploy DIR --prefix typo/ --hide-values ";
-
-        assertThat(run(2, deploy + "db/k")).contains("begin the pattern with typo/");
-        assertThat(run(2, deploy + "typo/db")).contains("use 'typo/db/'");
-        assertThat(run(2, "rollout start typo/db/k 1 --hide-values=")).contains("1 to 512 characters");
-        run(5, "get typo/db/k --stable");
     }
 
     @Test
@@ -458,7 +471,7 @@ class DeployCommandsTest {
         assertThat(run(0, "schema list --json")).contains("maximum");
 
         write("k", "11");
-        assertThat(run(1, "deploy DIR --prefix rule/ --dry-run")).contains("rule/k", "10");
+        assertThat(run(1, "deploy DIR --prefix rule/ --dry-run --show-values")).contains("rule/k", "10");
         run(0, "set rule/k 1");
         run(0, "restore DIR/.backup --prefix rule/ --yes");
         assertThat(run(0, "get rule/k --stable")).isEqualTo("99");
@@ -476,7 +489,8 @@ class DeployCommandsTest {
             2 | deploy DIR --approve-after 0               | from 1 to 3
             2 | deploy DIR --approve-after 1,all           | not 'all'
             1 | deploy DIR/missing                         | cannot read
-            1 | deploy --prefix app/                       | has no keys
+            1 | deploy - --prefix app/                     | has no keys
+            1 | deploy --prefix app/                       | standard input is empty
             2 | usage                                      | either KEY or --prefix
             2 | usage k --host n1                          | needs --forget
             2 | schema set k                               | either --format or --json-schema

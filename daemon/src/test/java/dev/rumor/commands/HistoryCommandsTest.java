@@ -90,7 +90,7 @@ class HistoryCommandsTest {
         run(0, "set d/b other");
         run(0, "set d/a one\n2\nthree");
         assertThat(run(0, "history --prefix d/ --diff --limit 1")).endsWith("\n- d/a:2  two\n+ d/a:2  2\n");
-        assertThat(run(0, "revert d/a --dry-run")).startsWith("- d/a:2  2\n+ d/a:2  two\n");
+        assertThat(run(0, "revert d/a --dry-run --show-values")).startsWith("- d/a:2  2\n+ d/a:2  two\n");
         assertThat(run(0, "get d/a")).isEqualTo("one\n2\nthree");
     }
 

@@ -93,7 +93,7 @@ class ImportTest {
         print("set --while-up app/service 5");
         String before = print("export");
         String input = "same: 1\nfile: \"a\\nx\\nc\"\nnew: 6";
-        assertThat(run(0, PRUNE + " --dry-run", input).out())
+        assertThat(run(0, PRUNE + " --dry-run --show-values", input).out())
                 .isEqualTo("- app/file:2  b\n+ app/file:2  x\n+ app/new  6\n- app/old  3\n");
         assertThat(run(0, PRUNE + " --dry-run --json", input).out())
                 .endsWith("{\"key\":\"app/old\",\"action\":\"delete\"}\n");
@@ -112,7 +112,7 @@ class ImportTest {
         run(0, PRUNE, "a=1\nb=2\nc=3");
         String before = print("export app/");
         for (String empty : List.of("", "# nothing", "{}", "[]", "---")) {
-            assertThat(run(1, PRUNE + " --force", empty).err()).contains("without keys");
+            assertThat(run(1, PRUNE + " --force -", empty).err()).contains("without keys");
         }
         for (String wrong : List.of("Error: refused", "a=1", "a=\nb=\nc=", before)) {
             assertThat(run(1, PRUNE, wrong).err()).contains("more than half");

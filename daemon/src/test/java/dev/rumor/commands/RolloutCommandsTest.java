@@ -159,7 +159,7 @@ class RolloutCommandsTest {
         // A failure of the stable value on another host must not prevent its return.
         client.set("rumor-watch/w/n2", first.replace("ok", "failed: x").getBytes(UTF_8));
 
-        assertThat(run(1, "rollout start w/k X --soak 1h"))
+        assertThat(run(1, "rollout start w/k X --soak 1h --show-values"))
                 .contains("n1 failed", "exit code 1")
                 .doesNotContain("warning", "grep");
         await().until(() -> Files.readString(runs).matches("1X+1") && result().equals(first));

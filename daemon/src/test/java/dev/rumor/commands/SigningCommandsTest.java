@@ -226,7 +226,7 @@ class SigningCommandsTest {
         assertThat(run(0, DEPLOY + " --sign")).isEqualTo("no changes: 2 keys unchanged\n");
         assertThat(as("reader", 0, DEPLOY + " --sign --dry-run")).isEqualTo("no changes: 2 keys unchanged\n");
         write("a", "2");
-        assertThat(as("reader", 0, DEPLOY + " --sign --dry-run"))
+        assertThat(as("reader", 0, DEPLOY + " --sign --dry-run --show-values"))
                 .startsWith("""
             ~ P/.rumor-manifest  (the signed list of keys)
             - P/a  1

@@ -1,5 +1,6 @@
 package dev.rumor.client.text;
 
+import dev.rumor.client.RumorException;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,19 +13,27 @@ import org.jspecify.annotations.NullMarked;
 public final class HiddenValues {
 
     public static final HiddenValues NONE = new HiddenValues(List.of());
-    public static final String VALUE = "(hidden)";
-    public static final String DETAILS = "--hide-values hides the details";
+    public static final String DETAILS = "the details are hidden";
+
+    /// For a command whose output can end in a log.
+    public static final HiddenValues ALL = new HiddenValues(key -> true, true, DETAILS + " without --show-values");
 
     /// Stands for the key of a text that a parser has refused.
     public static final String UNKNOWN_KEY = "";
 
     private final Predicate<String> keys;
     private final boolean hidesAny;
+    private final String details;
 
     /// @throws IllegalArgumentException as [KeyPattern#anyOf]
     public HiddenValues(List<String> patterns) {
-        keys = KeyPattern.anyOf(patterns);
-        hidesAny = !patterns.isEmpty();
+        this(KeyPattern.anyOf(patterns), !patterns.isEmpty(), DETAILS);
+    }
+
+    private HiddenValues(Predicate<String> keys, boolean hidesAny, String details) {
+        this.keys = keys;
+        this.hidesAny = hidesAny;
+        this.details = details;
     }
 
     public boolean hidesAny() {
@@ -37,7 +46,17 @@ public final class HiddenValues {
 
     /// Chooses the reason of a rollout or of a host.
     public String reason(String whole, String withoutOutput) {
-        return !hidesAny || whole.equals(withoutOutput) ? whole : withoutOutput + ": " + DETAILS;
+        return !hidesAny || whole.equals(withoutOutput) ? whole : withoutOutput + ": " + details;
+    }
+
+    /// Chooses between a problem that can quote the value of the key, and a text that only mentions it.
+    public String problem(String key, String whole) {
+        return hides(key) ? details : whole;
+    }
+
+    public String message(RumorException failure) {
+        String message = failure.messageHiding(keys);
+        return message.equals(failure.getMessage()) ? message : message.replace(DETAILS, details);
     }
 
     /// In all nested objects, replaces the value of a hidden `key` with `value_hidden`.

@@ -3,26 +3,15 @@ package dev.rumor.client.text;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/// Parses a moment in the past, as people and programs such as `date` and `git` write it.
+/// Parses a moment in the past: an age, or one of the [Timestamps].
 @NullMarked
 public final class PastTime {
-
-    private static final Pattern TIMESTAMP = Pattern.compile("(?<day>\\d{4}-\\d\\d-\\d\\d|today|yesterday)?[t ]?"
-            + "(?<time>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?)? ?(?<zone>z|utc|gmt|[+-]\\d\\d(?::?\\d\\d)?)?");
 
     private static final Pattern UNIT_WORD = Pattern.compile("(second|sec|minute|min|hour|day)s?");
 
@@ -38,7 +27,7 @@ public final class PastTime {
         String value = UserText.value(text).replaceAll("\\h+", " ");
         Instant time;
         try {
-            time = age(value).map(age -> now.toInstant().minus(age)).orElseGet(() -> timestamp(value, now));
+            time = age(value).map(age -> now.toInstant().minus(age)).orElseGet(() -> Timestamps.parse(value, now));
         } catch (DateTimeException invalid) {
             throw notATime(value);
         }
@@ -55,42 +44,6 @@ public final class PastTime {
     private static Optional<Duration> age(String text) {
         Matcher units = UNIT_WORD.matcher(text.replaceFirst("^-| ago$", ""));
         return Quantity.parseDuration(units.replaceAll(unit -> unit.group().substring(0, 1)));
-    }
-
-    private static Instant timestamp(String text, ZonedDateTime now) {
-        if (text.matches("@\\d{1,11}(\\.\\d{1,9})?")) {
-            return Instant.EPOCH.plus(Duration.parse("PT" + text.substring(1) + "S"));
-        }
-        Matcher parts = TIMESTAMP.matcher(text.toLowerCase(Locale.ROOT));
-        // In 2026-01-31-14:30, the end is hardly meant as an offset.
-        if (!parts.matches()
-                || parts.group("time") == null && (parts.group("day") == null || parts.group("zone") != null)) {
-            throw notATime(text);
-        }
-        String zoneName = parts.group("zone");
-        ZoneId zone = zoneName == null ? now.getZone() : ZoneId.of(zoneName.toUpperCase(Locale.ROOT));
-        LocalDateTime local = day(
-                        parts.group("day"), now.withZoneSameInstant(zone).toLocalDate())
-                .atTime(timeOfDay(parts.group("time")));
-        List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
-        if (offsets.size() != 1) {
-            throw new IllegalArgumentException("'" + text + "' is ambiguous, because the clocks in " + zone
-                    + " were changed then: add an offset such as +01:00");
-        }
-        return local.toInstant(offsets.get(0));
-    }
-
-    private static LocalDate day(@Nullable String text, LocalDate today) {
-        if (text == null || text.equals("today")) {
-            return today;
-        }
-        return text.equals("yesterday") ? today.minusDays(1) : LocalDate.parse(text);
-    }
-
-    private static LocalTime timeOfDay(@Nullable String text) {
-        return text == null
-                ? LocalTime.MIDNIGHT
-                : LocalTime.parse((text.indexOf(':') == 1 ? "0" : "") + text.replace(',', '.'));
     }
 
     private static IllegalArgumentException notATime(String text) {

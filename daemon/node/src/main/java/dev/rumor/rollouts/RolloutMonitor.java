@@ -148,7 +148,7 @@ public final class RolloutMonitor {
                         + ShortList.more(others) + ": "
                         + now.phase().name().toLowerCase(Locale.ROOT) + " in stage " + (now.stage() + 1) + " of "
                         + now.stages().size()
-                        + (now.reason().isEmpty() ? "" : "; " + now.reason().text()));
+                        + (now.reason().isEmpty() ? "" : "; " + now.reason().summary()));
         if (now.phase() == Phase.FAILED || now.phase() == Phase.PAUSED) {
             log.warn("{}", text);
         } else {

@@ -7,6 +7,7 @@ import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.SchemaJson;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Utf8;
 import dev.rumor.http.ApiRequest;
@@ -42,7 +43,8 @@ record SchemaEndpoint(Sessions sessions, boolean isReadOnly) {
         return ApiResponse.after(
                 writable(request).set(rule(request), KeyEndpoint.note(request), wait),
                 report -> Worker.RESPONSES.respond(() -> WaitResponse.of(
-                        SchemaJson.report(report, !wait.isLocal()), report.acknowledgement()::orThrow)));
+                        SchemaJson.report(report, !wait.isLocal(), HiddenValues.NONE),
+                        report.acknowledgement()::orThrow)));
     }
 
     private static SchemaRule rule(ApiRequest request) {

@@ -129,6 +129,9 @@ class GrantedTokensTest {
         new OpenApi(get("ops", "/openapi.yaml").body()).check("GET", "/v1/tokens", list, List.of(list.body()));
         assertThat(list.body()).contains("\"expires\"").isEqualToIgnoringNewLines(as("ops", 0, "access list --json"));
         assertThat(get("ci", "/v1/tokens").statusCode()).isEqualTo(403);
+        as("ops", 2, "access change ci --expires 2020-01-31T08:00:00Z");
+        as("ops", 0, "access change ci --expires 2099-01-31T08:00:00+0100");
+        assertThat(as("ops", 0, "access list --json")).contains("2099-01-31T07:00:00.000Z");
         as("ops", 0, "access change ci --expires never");
         assertThat(as("ops", 0, "access list")).containsPattern("ci +\\w{12} +active +ops +- +get a/\n");
 

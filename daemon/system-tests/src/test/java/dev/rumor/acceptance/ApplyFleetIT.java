@@ -191,13 +191,19 @@ class ApplyFleetIT {
     private void anErrorQuotesThePasswordOnlyInAPrivateFile(String template, String reason) throws IOException {
         JobHost host = Objects.requireNonNull(proxies.get(stopsAtOneHost(EXTRA, template, reason))).host;
         assertThat(host.read("conf.d/.rumor-watch/error")).contains(PASSWORD);
-        assertThat(ci.run("rollout", "status", newestRollout().id()).text())
+        assertThat(ci.run("rollout", "status", "--show-values", newestRollout().id())
+                        .text())
                 .contains(reason)
                 .doesNotContain(PASSWORD);
 
         String good = ci.read(EXTRA);
         ci.write(EXTRA, template);
-        assertThat(host.run("apply", host.path("jobs"), "--dry-run", "--with=web/=" + ci.path("config"))
+        assertThat(host.run(
+                                "apply",
+                                host.path("jobs"),
+                                "--dry-run",
+                                "--show-values",
+                                "--with=web/=" + ci.path("config"))
                         .text())
                 .contains("extra.conf")
                 .doesNotContain(PASSWORD);
@@ -208,7 +214,8 @@ class ApplyFleetIT {
                                     () -> ci.run(command.toArray(String[]::new)).text(), text -> text.contains(reason)))
                     .doesNotContain(PASSWORD);
         }
-        assertThat(host.run("apply", host.path("jobs"), "--dry-run").text())
+        assertThat(host.run("apply", host.path("jobs"), "--dry-run", "--show-values")
+                        .text())
                 .contains("extra.conf")
                 .doesNotContain(PASSWORD);
         ci.write(EXTRA, good);
@@ -311,7 +318,8 @@ class ApplyFleetIT {
     }
 
     private JobHost.Result deploy(String soak) {
-        return ci.run("deploy", ci.path("config"), "--prefix=web/", "--prune", "--sign", "--soak=" + soak);
+        return ci.run(
+                "deploy", ci.path("config"), "--prefix=web/", "--prune", "--sign", "--show-values", "--soak=" + soak);
     }
 
     private CompletableFuture<JobHost.Result> deployToCanary(String page) throws IOException {

@@ -87,6 +87,14 @@ class ApplyGuideIT {
     private static JobHost.Result deploy(GuideProxy proxy, String prefix, String file, int port) throws IOException {
         proxy.host.write("config/" + file + ".peb", GuideProxy.block(file + ".peb", port, proxy.revisionPort));
         return proxy.host.run(
-                "deploy", proxy.host.path("config"), "--prefix", prefix, "--prune", "--soak=1s", "--wait", "handled");
+                "deploy",
+                proxy.host.path("config"),
+                "--prefix",
+                prefix,
+                "--prune",
+                "--show-values",
+                "--soak=1s",
+                "--wait",
+                "handled");
     }
 }

@@ -140,9 +140,12 @@ class ApplyJobsIT {
         String seeds = "--seeds=" + daemon.address();
         try (DaemonProcess before = startDaemon(host.home, "n2", port, seeds, "--tag=zone=b");
                 JobHost second = new JobHost(host.home, before)) {
-            await().untilAsserted(() ->
-                    assertThat(apply("--dry-run", "--as=n2").expect(0)).contains("special"));
-            assertThat(apply("--dry-run").expect(0)).contains("default").doesNotContain("special");
+            await().untilAsserted(() -> assertThat(
+                            apply("--dry-run", "--show-values", "--as=n2").expect(0))
+                    .contains("special"));
+            assertThat(apply("--dry-run", "--show-values").expect(0))
+                    .contains("default")
+                    .doesNotContain("special");
             assertThat(apply("--dry-run", "--as=n3").expect(1)).contains("no member has the name 'n3'");
 
             second.start();
@@ -208,20 +211,20 @@ class ApplyJobsIT {
         job("site", "files = ['*.peb']");
         set("base/limits.peb", template);
         set("base/rate", "1");
-        assertThat(apply("--dry-run").expect(0)).contains("+" + rate + 1, "would change 1 file");
+        assertThat(apply("--dry-run", "--show-values").expect(0)).contains("+" + rate + 1, "would change 1 file");
         assertThat(host.home.resolve("site")).doesNotExist();
         apply("--once").expect(0);
         assertThat(apply("--dry-run").expect(0)).contains("would change 0 files");
 
         job("site", "files = ['*.peb']\ncheck = 'false'");
         set("base/rate", "2");
-        assertThat(apply("--dry-run").expect(0)).contains("-" + rate + 1, "+" + rate + 2);
+        assertThat(apply("--dry-run", "--show-values").expect(0)).contains("-" + rate + 1, "+" + rate + 2);
 
         String with = "--with=" + prefix + "=" + host.path("config");
         host.write("config/base/limits.peb", template);
         assertThat(apply("--dry-run", with).expect(1)).contains("limits.peb", "line 2", "rate");
         host.write("config/a/rate", "3\n");
-        assertThat(apply("--dry-run", with).expect(0)).contains("-" + rate + 2, "+" + rate + 3);
+        assertThat(apply("--dry-run", "--show-values", with).expect(0)).contains("-" + rate + 2, "+" + rate + 3);
         assertThat(host.read("site/limits")).contains("rate 1");
     }
 }

@@ -221,6 +221,7 @@ class DeployIT {
         Files.writeString(checkout.resolve("rate"), rate);
         List<String> arguments = new ArrayList<>(List.of(checkout.toString(), "--prefix", PREFIX));
         arguments.addAll(List.of(options));
+        arguments.add("--show-values");
         return resources.add(daemons.get(FIRST).startCommand("deploy", arguments.toArray(String[]::new)));
     }
 

@@ -61,6 +61,12 @@ final class ExampleTerminals implements AutoCloseable {
                 daemon) export RUMOR_LISTEN=127.0.0.1:%1$d ;;
                 *) export RUMOR_NODE=127.0.0.1:%1$d ;;
             esac
+            # The reader has a terminal, on which these commands print values.
+            case "$* " in
+                *' -- '*) ;;
+                set* | delete* | import* | deploy* | restore* | revert* | rollout* | 'schema set'*)
+                    set -- "$@" --show-values ;;
+            esac
             exec '%2$s' "$@"
             """.formatted(firstPort, Program.LAUNCHER));
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));

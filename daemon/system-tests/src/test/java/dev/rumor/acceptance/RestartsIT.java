@@ -135,7 +135,8 @@ class RestartsIT {
         } catch (IOException e) {
             throw new AssertionError(e);
         }
-        List<String> words = new ArrayList<>(List.of("deploy", admin.path("config"), "--prefix=shop/", "--soak=3s"));
+        List<String> words = new ArrayList<>(
+                List.of("deploy", admin.path("config"), "--prefix=shop/", "--soak=3s", "--show-values"));
         words.addAll(List.of(options));
         return admin.run(words.toArray(String[]::new));
     }

@@ -49,7 +49,7 @@ class SecuredExamplesIT {
         rumor: granted ci on 3 of 3 members
         ops$ mkdir -p config; printf 100 > config/rate
         ops$ rumor deploy config --prefix shop/ --prune --message 'first values' --token-file ci.token
-        + shop/rate  100
+        + shop/rate
         deploying 1 key
           nobody uses: shop/rate
         ...

@@ -306,6 +306,7 @@ class ShopIT {
                 "deploy",
                 files.toString(),
                 "--prefix=flags/",
+                "--show-values",
                 "--soak=" + soak.toSeconds() + "s",
                 "--wait=handled");
     }

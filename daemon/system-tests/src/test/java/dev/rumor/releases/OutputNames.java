@@ -252,8 +252,9 @@ final class OutputNames {
         request("GET /v1/usage/ID", "", "deployed");
         String body = "{\"changes\":[{\"key\":\"deployed\",\"value\":\"2\"}],\"allow_untested\":true}";
         addResponse("POST /v1/deployments", n1.send("POST", "/v1/deployments?dry_run", body, BodyHandlers.ofString()));
-        command(n1, "deploy --dry-run", file("keys.env"), "--allow-untested");
-        String start = "deploy keys.env --allow-untested --soak=1ms --approve-after=1 --json --node=" + n1.address();
+        command(n1, "deploy --dry-run", file("keys.env"), "--allow-untested", "--show-values");
+        String start = "deploy keys.env --allow-untested --soak=1ms --approve-after=1 --show-values --json --node="
+                + n1.address();
         try (Program deploy = release.start(directory, Map.of(), List.of(start.split(" ")))) {
             await("a deployment that needs an approval").until(() -> hasLine(deploy, "\"awaits_approval\":true"));
             JsonNode plan = parse(deploy.outputLines().getFirst());

@@ -139,7 +139,9 @@ class ProgramsAcrossReleasesIT extends WithLastRelease {
         assertRate("100");
 
         Files.writeString(cluster.file("app.env"), "rate=oops\n");
-        assertThat(run(n1, 1, deploy)).contains("the job 'app' failed: check: the command ended with exit code 1");
+        assertThat(run(n1, 1, deploy)).contains("the job 'app' failed");
+        assertThat(cluster.getJson(n1, "/v1/rollouts").toString())
+                .contains("the job 'app' failed: check: the command ended with exit code 1");
         await().untilAsserted(() -> assertRate("100"));
         assertThat(run(n2, 0, "get", "app/rate")).isEqualTo("100");
     }

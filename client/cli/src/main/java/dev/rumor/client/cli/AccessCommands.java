@@ -25,8 +25,9 @@ import dev.rumor.client.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.time.Duration;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -47,7 +48,7 @@ final class AccessCommands {
     private CommandSpec spec = CommandSpec.create();
     private String name = "";
     private String rights = "";
-    private Optional<Duration> lifetime = Optional.empty();
+    private Optional<Instant> expiry = Optional.empty();
     private @Nullable Path certificate;
     private boolean suspendsGrants;
     private boolean yes;
@@ -128,9 +129,26 @@ final class AccessCommands {
                         AccessStatement::checkRights,
                         text -> rights = text)
                 .option(
-                        named("--expires", "DURATION", "The time from now, such as 8h or 90d, or never."),
-                        text -> text.equals("never") ? Duration.ZERO : Quantity.parseTtl(text),
-                        time -> lifetime = Optional.of(time));
+                        named(
+                                "--expires",
+                                "TIME",
+                                "A duration such as 90d, a time such as '2030-01-31 08:00', or never."),
+                        text -> text.equals("never") ? Optional.<Instant>empty() : Optional.of(parseExpiry(text)),
+                        time -> expiry = time);
+    }
+
+    private static Instant parseExpiry(String text) {
+        ZonedDateTime now = ZonedDateTime.now();
+        try {
+            Instant time = Timestamps.parse(text, now);
+            if (!time.isAfter(now.toInstant())) {
+                throw new IllegalArgumentException(
+                        "'" + text + "' is in the past: it means " + Timestamps.format(time));
+            }
+            return time;
+        } catch (DateTimeException notATime) {
+            return now.toInstant().plus(Quantity.parseTtl(text));
+        }
     }
 
     private CommandSpec define(CommandBuilder command) {
@@ -158,14 +176,14 @@ final class AccessCommands {
         }
     }
 
-    private Optional<Instant> expiry() {
-        return lifetime.filter(time -> !time.isZero()).map(Instant.now()::plus);
+    private boolean hasExpiry() {
+        return spec.commandLine().getParseResult().hasMatchedOption("--expires");
     }
 
     private int grant() {
         require(!rights.isEmpty(), "grant needs --allow");
         return run(access -> {
-            AccessClient.Granted granted = access.grant(name, rights, expiry());
+            AccessClient.Granted granted = access.grant(name, rights, expiry);
             AccessResult result = granted.result();
             stdio.out()
                     .println(
@@ -182,15 +200,15 @@ final class AccessCommands {
     }
 
     private int change() {
-        require(!rights.isEmpty() || lifetime.isPresent(), "change needs --allow or --expires");
+        require(!rights.isEmpty() || hasExpiry(), "change needs --allow or --expires");
         return run(access -> report("changed " + name, change(access)));
     }
 
     private AccessResult change(AccessClient access) {
         if (rights.isEmpty()) {
-            return access.changeExpiry(name, expiry());
+            return access.changeExpiry(name, expiry);
         }
-        return lifetime.isEmpty() ? access.changeRights(name, rights) : access.change(name, rights, expiry());
+        return !hasExpiry() ? access.changeRights(name, rights) : access.change(name, rights, expiry);
     }
 
     private ExitCode list(AccessClient access) {

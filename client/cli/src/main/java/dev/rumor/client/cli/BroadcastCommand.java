@@ -57,6 +57,9 @@ public final class BroadcastCommand extends ClientCommand {
         ""
     };
 
+    private static final String EMPTY_INPUT =
+            "the input is empty, so nothing was broadcast; for an empty record, pass '' as the text";
+
     private String topic;
     private File file;
     private boolean json;
@@ -169,6 +172,7 @@ public final class BroadcastCommand extends ClientCommand {
                 throw RumorException.failed("the input has more than " + Quantity.number(limit)
                         + " bytes, the node's limit for a record (--max-payload); nothing was stored");
             }
+            require(payload.length > 0 || file != null, EMPTY_INPUT);
             return broadcastOne(client, payload);
         } catch (IOException e) {
             throw RumorException.failed("cannot read the input: " + e.getMessage());
@@ -200,9 +204,7 @@ public final class BroadcastCommand extends ClientCommand {
         LineReader lines = raw ? bytes : bytes.asText(stdio::printError);
         int code = broadcastLines(client, lines);
         boolean waits = !wait.isLocal() || waitOptions.handledWithin().isPresent();
-        if (waits && lines.count() == 0 && code == ExitCode.DONE.number()) {
-            stdio.printError("the input is empty, so nothing was broadcast; for an empty record, pass '' as the text");
-        }
+        require(!waits || lines.count() > 0 || code != ExitCode.DONE.number(), EMPTY_INPUT);
         return code;
     }
 

@@ -11,10 +11,10 @@ import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
-import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.ReconnectingClient;
+import dev.rumor.client.cli.common.ShowValues;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
@@ -46,7 +46,6 @@ public final class DeleteCommand extends ClientCommand {
     private boolean json;
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
     private final MessageOption message = new MessageOption();
-    private final HideOption hide = new HideOption();
 
     public DeleteCommand(Stdio stdio) {
         super(stdio);
@@ -67,7 +66,7 @@ public final class DeleteCommand extends ClientCommand {
                         named("--prefix", "PREFIX", "Delete all keys that begin with this text, for example app/."),
                         text -> prefix = text)
                 .flag("--dry-run", "With --prefix: print the keys, and delete nothing.", on -> dryRun = on)
-                .option(hide.spec())
+                .option(ShowValues.option())
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(PositionalParamSpec.builder().arity("0..1").paramLabel("KEY"), text -> key = text);
         return waitOptions.addTo(message.addTo(command));
@@ -104,7 +103,7 @@ public final class DeleteCommand extends ClientCommand {
     private int deletePrefix(ReconnectingClient daemon, Wait wait) {
         RumorClient client = daemon.current();
         List<InputKey> keys = new ArrayList<>();
-        KeyDiff diff = new KeyDiff(stdio.out(), json, hide.values());
+        KeyDiff diff = new KeyDiff(stdio.out(), json, hidden());
         client.forEachStableKey(prefix, value -> {
             keys.add(InputKey.delete(value.key()));
             if (dryRun) {

@@ -15,14 +15,12 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.json.HistoryJson;
 import dev.rumor.client.json.JsonFormat;
-import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.PastTime;
 import dev.rumor.client.text.TerminalText;
@@ -62,7 +60,6 @@ final class HistoryCommand extends ClientCommand {
     private boolean yes;
     private boolean json;
     private final WaitOptions waitOptions = new WaitOptions();
-    private final HideOption hide = new HideOption();
 
     HistoryCommand(Stdio stdio) {
         super(stdio);
@@ -83,7 +80,6 @@ final class HistoryCommand extends ClientCommand {
                         HistoryCommand::parseLimit,
                         number -> limit = number)
                 .flag("--diff", "Print the lines that each write has changed.", on -> diff = on)
-                .option(hide.spec())
                 .flag("--json", "Print JSON: one object per line.", on -> json = on)
                 .flag(
                         "--purge",
@@ -154,7 +150,7 @@ final class HistoryCommand extends ClientCommand {
         if (!entries.hasNext() && !explainEmptyResult(client, query)) {
             return ExitCode.NOT_FOUND.number();
         }
-        printEntries(entries, new HistoryPrinter(stdio.out(), query.isPrefix(), hide.values()), client);
+        printEntries(entries, new HistoryPrinter(stdio.out(), query.isPrefix()), client);
         entries.begins().map(Timestamps::format).ifPresent(this::printBeginning);
         return ExitCode.DONE.number();
     }
@@ -173,15 +169,14 @@ final class HistoryCommand extends ClientCommand {
     }
 
     private void printEntries(HistoryReader entries, HistoryPrinter printer, RumorClient client) {
-        HiddenValues hidden = hide.values();
         try (Progress progress = new Progress(stdio, "writes", "read", true)) {
             for (long count = 0; count < limit && entries.hasNext(); count++) {
                 HistoryEntry entry = entries.next();
                 if (json) {
                     // The escapes for a terminal are valid in JSON.
                     stdio.out()
-                            .println(TerminalText.escape(
-                                    hidden.filter(HistoryJson.entry(entry)).toString()));
+                            .println(
+                                    TerminalText.escape(HistoryJson.entry(entry).toString()));
                 } else if (diff) {
                     printer.printDifference(entry, client);
                 } else {

@@ -25,14 +25,12 @@ final class HistoryPrinter {
 
     private final Output out;
     private final boolean showsKeys;
-    private final HiddenValues hidden;
     private final Table table = new Table();
     private long count;
 
-    HistoryPrinter(Output out, boolean showsKeys, HiddenValues hidden) {
+    HistoryPrinter(Output out, boolean showsKeys) {
         this.out = out;
         this.showsKeys = showsKeys;
-        this.hidden = hidden;
     }
 
     void addRow(HistoryEntry entry) {
@@ -71,7 +69,7 @@ final class HistoryPrinter {
             out.println("(this node may lack the write before this one)");
         }
         KeyValue before = older.hasNext() ? older.next().value() : null;
-        new KeyDiff(out, false, hidden)
+        new KeyDiff(out, false, HiddenValues.NONE)
                 .print(KeyChange.set(value.key(), value.value()), before == null || before.isDeleted() ? null : before);
     }
 
@@ -85,11 +83,9 @@ final class HistoryPrinter {
         return entry.author().map(Author::toString).orElse("-");
     }
 
-    private String text(KeyValue value) {
+    private static String text(KeyValue value) {
         if (value.isDeleted()) {
             return "(deleted)";
-        } else if (hidden.hides(value.key())) {
-            return HiddenValues.VALUE;
         }
         byte[] start = Arrays.copyOf(value.value(), Math.min(value.value().length, MAX_CELL_BYTES));
         return KeyWording.shorten(TerminalText.escape(start));

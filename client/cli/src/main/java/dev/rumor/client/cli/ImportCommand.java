@@ -8,9 +8,9 @@ import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
-import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.ReconnectingClient;
+import dev.rumor.client.cli.common.ShowValues;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.ImportSource;
@@ -49,7 +49,6 @@ public final class ImportCommand extends ClientCommand {
     private final SignOption sign = new SignOption();
     private final MessageOption message = new MessageOption();
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
-    private final HideOption hide = new HideOption();
 
     public ImportCommand(Stdio stdio) {
         super(stdio);
@@ -64,7 +63,7 @@ public final class ImportCommand extends ClientCommand {
                         "--force",
                         "Prune even more than half of the keys, or on a node that is out of contact.",
                         on -> force = on)
-                .option(hide.spec())
+                .option(ShowValues.option())
                 .flag("--json", "Print JSON.", on -> json = on);
         return waitOptions.addHandledTo(message.addTo(sign.addTo(command)));
     }
@@ -74,7 +73,7 @@ public final class ImportCommand extends ClientCommand {
         source.checkPruning(prune, force, spec);
         waitOptions.checkHandled(spec);
         try {
-            return importAll(sign.signer(source, node, spec, stdio::printError), source.read(stdio, hide));
+            return importAll(sign.signer(source, node, spec, stdio::printError), source.read(stdio));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
@@ -103,7 +102,7 @@ public final class ImportCommand extends ClientCommand {
                 new ImportComparison(prefix, prune || dryRun, prune, force).compare(plan, client, stdio);
             }
             if (dryRun) {
-                plan.print(new KeyDiff(stdio.out(), json, hide.values()));
+                plan.print(new KeyDiff(stdio.out(), json, hidden()));
                 stdio.out().flush();
             }
             if (prune && !force) {

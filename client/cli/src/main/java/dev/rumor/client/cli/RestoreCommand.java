@@ -7,9 +7,9 @@ import dev.rumor.client.BackupSummary;
 import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.Progress;
+import dev.rumor.client.cli.common.ShowValues;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.shared.BackupContent;
@@ -53,7 +53,6 @@ public final class RestoreCommand extends ClientCommand {
     private boolean yes;
     private boolean json;
     private final MessageOption message = new MessageOption();
-    private final HideOption hide = new HideOption();
     private final BackupContent backups;
 
     private RestoreCommand(Stdio stdio, BackupContent backups) {
@@ -93,7 +92,7 @@ public final class RestoreCommand extends ClientCommand {
                         "Prune even more than half of the keys, or on a node that is out of contact.",
                         on -> force = on)
                 .flag("--yes", "With --prefix: do not ask for confirmation.", on -> yes = on)
-                .option(hide.spec())
+                .option(ShowValues.option())
                 .flag("--json", "Print JSON.", on -> json = on);
         return message.addTo(command);
     }
@@ -120,7 +119,7 @@ public final class RestoreCommand extends ClientCommand {
             require(yes || dryRun || stdio.isInteractive(), "not a terminal; use --yes to confirm, or --dry-run");
             PrefixRestore.Options options =
                     new PrefixRestore.Options(prefix, message.text(), dryRun, prune, force, yes, json);
-            return new PrefixRestore(options, hide.values(), stdio)
+            return new PrefixRestore(options, hidden(), stdio)
                     .run(backups, file, node)
                     .number();
         } else if (directory != null) {

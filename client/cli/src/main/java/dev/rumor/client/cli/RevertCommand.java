@@ -18,11 +18,11 @@ import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
-import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.ReconnectingClient;
+import dev.rumor.client.cli.common.ShowValues;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.KeyDiff;
@@ -67,7 +67,6 @@ final class RevertCommand extends ClientCommand {
     private boolean json;
     private final MessageOption message = new MessageOption();
     private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
-    private final HideOption hide = new HideOption();
 
     RevertCommand(Stdio stdio) {
         super(stdio);
@@ -92,7 +91,7 @@ final class RevertCommand extends ClientCommand {
                         "Leave out the keys whose state at the time is unknown, and name them.",
                         on -> skipUnknown = on)
                 .flag("--dry-run", "Print the differences, and write nothing.", on -> dryRun = on)
-                .option(hide.spec())
+                .option(ShowValues.option())
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(positional(0, "KEY", false, "An existing or deleted key."), text -> key = text);
         return waitOptions.addTo(message.addTo(command));
@@ -277,7 +276,7 @@ final class RevertCommand extends ClientCommand {
                 && restored.isPresent() == step.restored().isPresent()) {
             KeyChange change = restored.map(value -> KeyChange.set(step.key(), value.value()))
                     .orElseGet(() -> KeyChange.delete(step.key()));
-            new KeyDiff(stdio.out(), false, hide.values()).print(change, current.orElse(null));
+            new KeyDiff(stdio.out(), false, hidden()).print(change, current.orElse(null));
         } else {
             // The history has dropped one of the values.
             String result = step.restored().map(id -> "gets the value of " + id).orElse("is deleted");

@@ -14,6 +14,7 @@ import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.ReconnectingClient;
+import dev.rumor.client.cli.common.ShowValues;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
@@ -85,6 +86,7 @@ public final class SetCommand extends ClientCommand {
                         "--if-absent",
                         "Set the key only if it does not exist. Otherwise, exit with code 6.",
                         on -> ifAbsent = on)
+                .option(ShowValues.option())
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(
                         positional(0, "KEY", false, "1 to 512 bytes, for example flags/checkout."), text -> key = text)
@@ -121,7 +123,7 @@ public final class SetCommand extends ClientCommand {
     private void checkUsage() {
         if (batch != null
                 && (key != null || file != null || whileUp || expected != null || ifAbsent || !ttl.isZero())) {
-            throw usageError("--batch can be combined only with --message, --wait, --within and --json");
+            throw usageError("--batch can be combined only with --message, --wait, --within, --show-values and --json");
         }
         if (batch == null && key == null) {
             throw usageError("set needs KEY");
@@ -135,7 +137,7 @@ public final class SetCommand extends ClientCommand {
     }
 
     private KeyChange change() throws IOException {
-        KeyChange change = KeyChange.set(key, ValueArgument.read(value, file, stdio))
+        KeyChange change = KeyChange.set(key, ValueArgument.read(value, file, stdio, spec))
                 .ttl(ttl)
                 .whileUp(whileUp);
         if (ifAbsent) {

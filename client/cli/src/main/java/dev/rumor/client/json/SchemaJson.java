@@ -2,6 +2,7 @@ package dev.rumor.client.json;
 
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,17 +18,21 @@ public final class SchemaJson {
     }
 
     /// @param waited whether the request waited for other members
-    public static JsonObject report(SchemaReport report, boolean waited) {
+    public static JsonObject report(SchemaReport report, boolean waited, HiddenValues hidden) {
         return JsonFormat.acknowledgement(report.acknowledgement(), 0, waited)
                 .put("checked", report.checked())
                 .put("unchecked", report.unchecked())
                 .put("invalid", report.invalid())
                 .put(
                         "violations",
-                        report.violations().stream().map(SchemaJson::violation).toList());
+                        report.violations().stream()
+                                .map(each -> violation(each, hidden))
+                                .toList());
     }
 
-    private static JsonObject violation(SchemaReport.Violation violation) {
-        return new JsonObject().put("key", violation.key()).put("problem", violation.problem());
+    private static JsonObject violation(SchemaReport.Violation violation, HiddenValues hidden) {
+        return new JsonObject()
+                .put("key", violation.key())
+                .put("problem", hidden.problem(violation.key(), violation.problem()));
     }
 }

@@ -32,6 +32,21 @@ class KeyCommandsTest {
     }
 
     @Test
+    void anEmptyStandardInputReplacesNoArgument() {
+        Result set = Cli.run(daemon, "", "set", "k");
+        assertThat(set.code()).isEqualTo(2);
+        assertThat(set.err()).contains("standard input is empty; pass ''");
+        assertThat(Cli.run(daemon, "", "import"))
+                .isEqualTo(new Result(
+                        1, "", "rumor: FILE is missing and standard input is empty; name a file or a directory\n"));
+        assertThat(Cli.run(daemon, "", "import", "-").code()).isZero();
+        assertThat(keys.written()).isEmpty();
+
+        assertThat(Cli.run(daemon, "", "set", "k", "").code()).isZero();
+        assertThat(keys.written()).containsExactly(KeyChange.set("k", new byte[0]));
+    }
+
+    @Test
     void importSkipsValuesThatBelongToAnotherNode() {
         String lines = """
                 {"key":"a","value":"1","node":"n2"}

@@ -12,6 +12,7 @@ import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.Hangup;
+import dev.rumor.client.cli.common.ShowValues;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.DirectoryKeys;
@@ -83,6 +84,7 @@ public final class ApplyCommand extends ClientCommand {
                                 + "use their names at once.",
                         on -> isTemporary = on)
                 .flag("--dry-run", "Print the differences. Write nothing, and run no command.", on -> dryRun = on)
+                .option(ShowValues.option())
                 .option(with)
                 .option(
                         named("--as", "MEMBER", "With --dry-run: use the name and the tags of this member."),
@@ -141,6 +143,8 @@ public final class ApplyCommand extends ClientCommand {
     private void checkOptions() {
         if (!dryRun && (!member.isEmpty() || !CommandBuilder.values(with).isEmpty())) {
             throw usageError("--with and --as need --dry-run");
+        } else if (!dryRun && spec.commandLine().getParseResult().hasMatchedOption("--show-values")) {
+            throw usageError("--show-values needs --dry-run");
         } else if (beforeStart && (once || dryRun)) {
             throw usageError("--before-start cannot be combined with --once or --dry-run");
         } else if (isTemporary && (once || dryRun || beforeStart)) {
@@ -194,7 +198,8 @@ public final class ApplyCommand extends ClientCommand {
                                     layers,
                                     new SingleRead(layers, node, ClientIdentity.INSPECTING, "", log(job)).first(),
                                     undeployed,
-                                    log(job))
+                                    log(job),
+                                    hidden())
                             .print(stdio.out());
                     return true;
                 }))

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +25,11 @@ import org.jspecify.annotations.NullMarked;
 ///     With the real secrets, a template can reveal them through its error, the changed files, or the exit code.
 @NullMarked
 record DryRun(
-        Layers layers, JobSources.State state, Map<String, Map<String, byte[]>> undeployed, Consumer<String> log) {
+        Layers layers,
+        JobSources.State state,
+        Map<String, Map<String, byte[]>> undeployed,
+        Consumer<String> log,
+        HiddenValues hidden) {
 
     void print(Output out) throws StepFailure {
         Job job = layers.job();
@@ -34,21 +37,26 @@ record DryRun(
         Renderer masking = new Renderer(job, true, log);
         masking.requireFiles(data.keys());
         try {
-            compare(masking, data, new KeyDiff(out, false, HiddenValues.NONE));
+            compare(masking, data, new KeyDiff(out, false, hidden));
         } catch (StepFailure masked) {
             if (!undeployed.isEmpty() && job.identity().isPresent()) {
                 throw new StepFailure(
-                        masked.reason() + "; with --with, each secret is a placeholder, so leave numbers and"
+                        describe(masked) + "; with --with, each secret is a placeholder, so leave numbers and"
                                 + " switches unencrypted in a document of SOPS");
             } else if (job.identity().filter(Files::isReadable).isEmpty()) {
-                throw masked;
+                throw new StepFailure(describe(masked));
             }
             try {
-                compare(new Renderer(job, false, log), data, new KeyDiff(out, false, new HiddenValues(List.of("*"))));
+                compare(new Renderer(job, false, log), data, new KeyDiff(out, false, HiddenValues.ALL));
             } catch (StepFailure real) {
-                throw new StepFailure(real.reason() + "; with placeholders for the secrets: " + masked.reason());
+                throw new StepFailure(real.reason() + "; with placeholders for the secrets: " + describe(masked));
             }
         }
+    }
+
+    /// Only for a renderer that masks the secrets.
+    private String describe(StepFailure failure) {
+        return failure.details.isEmpty() ? failure.reason() : hidden.reason(failure.details, failure.reason());
     }
 
     private void compare(Renderer renderer, JobData data, KeyDiff diff) throws StepFailure {

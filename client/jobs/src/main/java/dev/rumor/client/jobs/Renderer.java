@@ -207,25 +207,22 @@ final class Renderer {
             this.revision = revision;
         }
 
-        /// Clients without the right for a value see the reason, so only the details may quote it.
+        /// The log and clients without the right for a value see the reason, so only the details may quote it.
         byte[] render(String name, byte[] source) throws StepFailure {
             try {
                 return templates.render(name, source, this);
             } catch (TemplateException e) {
                 String cause = String.valueOf(e.getMessage());
-                boolean hasSecrets = job.identity().isPresent();
-                if (e.isLimit() || masksSecrets || !hasSecrets && !hasReadValue) {
+                boolean hasSecrets = job.identity().isPresent() && !masksSecrets;
+                if (e.quotesNothing() || !hasSecrets && !hasReadValue) {
                     throw new StepFailure(cause);
                 }
-                String text = new String(source, StandardCharsets.UTF_8);
-                String summary = e.missingKey()
-                        .filter(key -> !hasSecrets && text.contains(key))
-                        .map(key -> "the key '" + key + "' is missing")
-                        .orElse("the template has failed");
-                if (!hasSecrets) {
-                    log.accept(cause);
+                Optional<String> summary =
+                        e.summary(new String(source, StandardCharsets.UTF_8)).filter(any -> !hasSecrets);
+                if (summary.isEmpty() && job.identity().isEmpty() && !masksSecrets) {
+                    log.accept(e.place() + ": 'rumor apply --dry-run --show-values' prints the cause");
                 }
-                throw new StepFailure(e.place() + ": " + summary, cause, false);
+                throw new StepFailure(e.place() + ": " + summary.orElse("the template has failed"), cause, false);
             }
         }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.HiddenValues;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +66,7 @@ class JobDirectoriesTest extends JobScenario {
     private String dryRun() throws IOException, StepFailure {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         JobSources.State state = new JobSources.State(state(), Optional.of(HOST), instances, false);
-        new DryRun(new Layers(job(), HOST), state, Map.of(), log::add)
+        new DryRun(new Layers(job(), HOST), state, Map.of(), log::add, HiddenValues.NONE)
                 .print(Stdio.of(InputStream.nullInputStream(), out, OutputStream.nullOutputStream())
                         .out());
         return out.toString(UTF_8);

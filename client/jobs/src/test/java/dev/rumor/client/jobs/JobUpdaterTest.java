@@ -237,10 +237,24 @@ class JobUpdaterTest extends JobScenario {
         set("zone/a/v", "hunter2");
         startWithTemplate();
         set("base/f.peb", "{{ key('v') | int }}");
-        assertThat(update()).isEqualTo("f.peb, line 1: the template has failed");
+        assertThat(update()).isEqualTo("f.peb, line 1: expected a number of at most 18 digits");
         assertThat(outcome.failure().orElseThrow().output()).contains("hunter2");
         set("base/f.peb", "{{ key('v') }}\n{{ key('port') }}");
         assertThat(update()).isEqualTo("f.peb, line 2: the key 'port' is missing");
+        set("base/f.peb", "{{ key('v') }}{{ host.tags.rank }}");
+        assertThat(update()).isEqualTo("f.peb, line 1: the field 'rank' does not exist");
+        set("base/f.peb", "{{ host.tags[key('v')] }}");
+        assertThat(update()).isEqualTo("f.peb, line 1: the template has failed");
+        assertThat(String.join("\n", log)).contains("--show-values").doesNotContain("hunter2");
+    }
+
+    @Test
+    void theReasonHasTheRemedyForADoubtfulCondition() throws IOException {
+        set("zone/a/v", "false");
+        startWithTemplate();
+        set("base/f.peb", "{% if key('v') %}on{% endif %}");
+        assertThat(update()).startsWith("f.peb, line 1: a condition is text").contains("| bool");
+        assertThat(file("f")).hasContent("false a");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.HiddenValues;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -95,7 +96,8 @@ class SecretTemplatesIT extends JobScenario {
                 Map.of("base/f.peb", template.getBytes(UTF_8), "base/pin.age", secret.getBytes(UTF_8));
         JobSources.State state = new JobSources.State(state(), Optional.empty(), instances, false);
         try {
-            new DryRun(new Layers(job(), HOST), state, Map.of("base/", checkout), stdio::printError).print(stdio.out());
+            new DryRun(new Layers(job(), HOST), state, Map.of("base/", checkout), stdio::printError, HiddenValues.NONE)
+                    .print(stdio.out());
         } catch (StepFailure e) {
             stdio.printError(e.reason());
         }

@@ -1,5 +1,6 @@
 package dev.rumor.keys.schema;
 
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.TerminalText;
 
 /// A value or a schema is invalid, or exceeds a limit. The message is one short line, although it can quote the text.
@@ -7,26 +8,29 @@ final class InvalidValueException extends RuntimeException {
     private static final long serialVersionUID = 1;
     static final int MAX_CHARACTERS = 500;
 
-    private final String position;
+    private final String withoutValue;
 
     InvalidValueException(String problem) {
-        this(problem, "");
+        this(problem, HiddenValues.DETAILS);
     }
 
-    private InvalidValueException(String problem, String position) {
+    private InvalidValueException(String problem, String withoutValue) {
         super(TerminalText.escape(shorten(problem, MAX_CHARACTERS)), null, false, false);
-        this.position = position;
+        this.withoutValue = withoutValue;
     }
 
     static InvalidValueException at(long line, long column, String problem) {
         String position = "at line " + line + ", column " + column + ": ";
-        return new InvalidValueException(position + problem, position);
+        return new InvalidValueException(position + problem, position + HiddenValues.DETAILS);
     }
 
     /// @param before the text that precedes the problem
+    /// @param problem does not quote the value
     static InvalidValueException after(String before, String problem) {
         long breaks = before.chars().filter(each -> each == '\n').count();
-        return at(breaks + 1, before.length() - before.lastIndexOf('\n'), problem);
+        String text = at(breaks + 1, before.length() - before.lastIndexOf('\n'), problem)
+                .problem();
+        return new InvalidValueException(text, text);
     }
 
     /// @param pointer a JSON pointer
@@ -35,12 +39,12 @@ final class InvalidValueException extends RuntimeException {
     }
 
     InvalidValueException withHint(String hint) {
-        return new InvalidValueException(problem() + "; " + hint, position);
+        return new InvalidValueException(problem() + "; " + hint, withoutValue);
     }
 
-    /// The beginning of [#problem] that names the line and the column, or an empty string.
-    String position() {
-        return position;
+    /// The part of [#problem] that cannot quote the value.
+    String withoutValue() {
+        return withoutValue;
     }
 
     String problem() {

@@ -4,7 +4,6 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.SchemaRule;
-import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.ValueRefusal;
 import dev.rumor.state.entry.Draft;
@@ -134,7 +133,7 @@ public final class RuleSet {
     private static NodeException refusal(
             String key, int index, String verdict, InvalidValueException problem, String advice) {
         String start = "the value of '" + key + "' " + verdict + ": ";
-        ValueRefusal refusal = new ValueRefusal(key, start + problem.position() + HiddenValues.DETAILS + advice);
+        ValueRefusal refusal = new ValueRefusal(key, start + problem.withoutValue() + advice);
         return NodeException.invalidValue(start + problem.problem() + advice, index, refusal);
     }
 }

@@ -20,7 +20,7 @@ public record Reason(String summary, String output) {
         return new Reason(summary, "");
     }
 
-    /// Contains the output, so only the log and clients that may get all keys can see it.
+    /// Contains the output, so only clients that may get all keys can see it, and no log.
     public String text() {
         return output.isEmpty() ? summary : summary + SEPARATOR + output;
     }

@@ -293,7 +293,7 @@ final class RolloutParticipant {
         put(rollout.id, note);
         if (note.hasLeft()) {
             context.warn("this member has left the rollout " + rollout.id + " and shows the stable values: "
-                    + note.reason().text().replaceAll("[\\p{Cc}\\p{Cf}]", " "));
+                    + note.reason().summary().replaceAll("[\\p{Cc}\\p{Cf}]", " "));
         }
     }
 

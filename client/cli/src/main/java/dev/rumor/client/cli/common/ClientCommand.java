@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.common;
 
+import dev.rumor.client.text.HiddenValues;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,6 +24,11 @@ public abstract class ClientCommand implements Callable<Integer> {
     public final CommandSpec spec() {
         spec = node.addTo(define());
         return spec;
+    }
+
+    /// For a command with the option of [ShowValues].
+    protected final HiddenValues hidden() {
+        return ShowValues.hidden(spec, stdio);
     }
 
     protected final ParameterException usageError(String problem) {

@@ -8,7 +8,6 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
-import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -27,7 +26,6 @@ public final class CommandLineSetup {
         rumor.setErr(writer(stdio.err()));
         rumor.setParameterExceptionHandler(new UsageErrorHandler(stdio));
         rumor.setExecutionExceptionHandler(new FailureHandler(stdio));
-        rumor.setExecutionStrategy(new PatternCheck(rumor.getExecutionStrategy()));
         addHelp(rumor);
         return rumor;
     }
@@ -56,17 +54,6 @@ public final class CommandLineSetup {
 
     // The following classes are not lambdas, for the reason given in CommandBuilder.
 
-    /// An invalid pattern must stop a command before it writes, and not when it prints its result.
-    private record PatternCheck(IExecutionStrategy next) implements IExecutionStrategy {
-        @Override
-        public int execute(ParseResult parsed) {
-            for (CommandLine each : parsed.asCommandLineList()) {
-                HideOption.valuesOf(each.getCommandSpec());
-            }
-            return next.execute(parsed);
-        }
-    }
-
     private record UsageErrorHandler(Stdio stdio) implements IParameterExceptionHandler {
         @Override
         public int handleParseException(ParameterException error, String[] arguments) {
@@ -79,13 +66,13 @@ public final class CommandLineSetup {
         @Override
         public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed)
                 throws Exception {
-            return printFailure(failure, stdio, HideOption.valuesOf(command.getCommandSpec()));
+            return printFailure(failure, stdio, ShowValues.hidden(command.getCommandSpec(), stdio));
         }
     }
 
     private static int printFailure(Exception failure, Stdio stdio, HiddenValues hidden) throws Exception {
         if (failure instanceof RumorException known) {
-            stdio.printError(known.messageHiding(key -> !key.equals(HiddenValues.UNKNOWN_KEY) && hidden.hides(key)));
+            stdio.printError(hidden.message(known));
             return ExitCode.of(known).number();
         }
         if (failure instanceof Output.PipeClosedException) {

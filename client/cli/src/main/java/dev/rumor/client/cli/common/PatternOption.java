@@ -22,11 +22,7 @@ public record PatternOption(OptionSpec spec) {
         try {
             return values.isEmpty() ? List.of() : KeyPattern.split(String.join(",", values));
         } catch (IllegalArgumentException e) {
-            throw invalid(String.valueOf(e.getMessage()));
+            throw new ParameterException(spec.command().commandLine(), spec.longestName() + ": " + e.getMessage());
         }
-    }
-
-    ParameterException invalid(String problem) {
-        return new ParameterException(spec.command().commandLine(), spec.longestName() + ": " + problem);
     }
 }

@@ -24,6 +24,9 @@ public final class Stdio {
     private final IntPredicate terminalCheck;
     private final Output out;
 
+    /// Some CI systems give their jobs a terminal, and record it.
+    private boolean isRecorded;
+
     /// @param terminalCheck returns whether a file descriptor is a terminal: 0 for input, 1 for output, 2 for
     ///     error
     public Stdio(InputStream in, OutputStream out, OutputStream err, IntPredicate terminalCheck) {
@@ -37,11 +40,13 @@ public final class Stdio {
     /// The streams of this process. This method does not use `System.out`, which hides failures and uses the
     /// charset of the locale.
     public static Stdio system() {
-        return new Stdio(
+        Stdio stdio = new Stdio(
                 new FileInputStream(FileDescriptor.in),
                 new FileOutputStream(FileDescriptor.out),
                 new FileOutputStream(FileDescriptor.err),
                 Stdio::isTerminal);
+        stdio.isRecorded = !System.getenv().getOrDefault("CI", "").matches("(?i)|false|0");
+        return stdio;
     }
 
     /// Uses these streams, and treats them as files or pipes, not as terminals.
@@ -104,6 +109,11 @@ public final class Stdio {
     /// Whether standard output is a terminal.
     public boolean printsToTerminal() {
         return terminalCheck.test(1);
+    }
+
+    /// Whether neither standard output nor standard error is known to end in a log.
+    boolean printsOnlyToPerson() {
+        return !isRecorded && terminalCheck.test(1) && terminalCheck.test(2);
     }
 
     /// Whether standard input and standard error are terminals.

@@ -100,12 +100,11 @@ public final class DeployCommand extends RolloutCommand {
         Optional<InputSigner> signer = sign.signer(source, node, spec, stdio::printError);
         DeployResult deployed;
         try {
-            deployed = send(emptyPlan(), signer, source.read(stdio, hide));
+            deployed = send(emptyPlan(), signer, source.read(stdio));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
-        RolloutPrinter.print(
-                stdio, out -> new DeployPrinter(out, json, hide.values(), signer.isPresent()).print(deployed));
+        RolloutPrinter.print(stdio, out -> new DeployPrinter(out, json, hidden(), signer.isPresent()).print(deployed));
         deployed.rollout().ifPresent(report -> {
             if (!json) {
                 deployed.warnings().forEach(warning -> stdio.printError("warning: " + warning));

@@ -9,8 +9,8 @@ import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CommandGroup;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
-import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.ReconnectingClient;
+import dev.rumor.client.cli.common.ShowValues;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import java.io.IOException;
@@ -26,7 +26,6 @@ import picocli.CommandLine.Model.CommandSpec;
 @NullMarked
 public abstract class RolloutCommand extends ClientCommand {
 
-    final HideOption hide = new HideOption();
     boolean json;
 
     /// A subclass adds the options if it changes stable values.
@@ -52,7 +51,7 @@ public abstract class RolloutCommand extends ClientCommand {
 
     @Override
     protected CommandBuilder define() {
-        return defineOwn().option(hide.spec()).flag("--json", "Print JSON.", on -> json = on);
+        return defineOwn().option(ShowValues.option()).flag("--json", "Print JSON.", on -> json = on);
     }
 
     /// Defines the command with its own options.
@@ -97,7 +96,7 @@ public abstract class RolloutCommand extends ClientCommand {
     /// @throws RumorException unless the rollout has succeeded
     void follow(RolloutReport first, boolean isOwn) {
         RolloutReport end =
-                new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json, hide.values())).follow(first, isOwn);
-        new RolloutOutcome(node, stdio, json, hide.values()).report(first, end);
+                new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json, hidden())).follow(first, isOwn);
+        new RolloutOutcome(node, stdio, json, hidden()).report(first, end);
     }
 }

@@ -76,7 +76,7 @@ final class RolloutControlCommand extends RolloutCommand {
         RolloutReport report =
                 tolerated.isPresent() ? client.resumeRollout(id, tolerated.getAsInt()) : client.resumeRollout(id);
         if (report.state() == RolloutReport.State.PAUSED) {
-            throw RumorException.failed(RolloutText.result(report, hide.values()));
+            throw RumorException.failed(RolloutText.result(report, hidden()));
         }
         print(report);
         if (report.state() == RolloutReport.State.RUNNING && !json) {
@@ -88,7 +88,7 @@ final class RolloutControlCommand extends RolloutCommand {
     private void approve(RumorClient client) {
         RolloutReport report = client.approveRollout(id);
         check(report);
-        print(report, "approved; " + RolloutText.result(report, hide.values()));
+        print(report, "approved; " + RolloutText.result(report, hidden()));
     }
 
     private void undo(ReconnectingClient daemon) {
@@ -109,17 +109,17 @@ final class RolloutControlCommand extends RolloutCommand {
             case FAILED, ABORTED, SUPERSEDED -> action == Action.ABORT;
         };
         if (!hasWorked) {
-            throw RumorException.failed(RolloutText.result(report, hide.values()));
+            throw RumorException.failed(RolloutText.result(report, hidden()));
         }
     }
 
     private void print(RolloutReport report) {
         check(report);
-        print(report, RolloutText.result(report, hide.values()));
+        print(report, RolloutText.result(report, hidden()));
     }
 
     private void print(RolloutReport report, String text) {
-        stdio.out().println(json ? RolloutJson.status(report, hide.values()) : TerminalText.escape(text));
+        stdio.out().println(json ? RolloutJson.status(report, hidden()) : TerminalText.escape(text));
         stdio.out().flush();
     }
 }

@@ -30,7 +30,7 @@ final class RolloutListCommand extends RolloutCommand {
             if (json) {
                 stdio.out()
                         .println(JsonObject.array(all.stream()
-                                .map(each -> RolloutJson.summary(each, hide.values()))
+                                .map(each -> RolloutJson.summary(each, hidden()))
                                 .toList()));
             } else {
                 print(all);

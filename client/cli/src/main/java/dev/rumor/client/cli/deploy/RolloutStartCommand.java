@@ -89,11 +89,7 @@ final class RolloutStartCommand extends RolloutCommand {
         } else if (value != null && file != null) {
             throw usageError("VALUE and --file cannot be combined");
         }
-        byte[] content = ValueArgument.read(value, file, stdio);
-        if (content.length == 0 && value == null && file == null) {
-            throw usageError("VALUE is missing and standard input is empty; pass '' for an empty value");
-        }
-        return List.of(KeyChange.set(key, content));
+        return List.of(KeyChange.set(key, ValueArgument.read(value, file, stdio, spec)));
     }
 
     private static KeyChange change(InputKey line) {

@@ -50,7 +50,7 @@ final class RolloutStatusCommand extends RolloutCommand {
             return;
         }
         if (json) {
-            stdio.out().println(RolloutJson.status(report, hide.values()));
+            stdio.out().println(RolloutJson.status(report, hidden()));
         } else {
             printPlan(report);
             stdio.out().println("");
@@ -75,7 +75,7 @@ final class RolloutStatusCommand extends RolloutCommand {
                 .row("rollout", report.id())
                 .row(
                         "state",
-                        RolloutText.state(report, hide.values())
+                        RolloutText.state(report, hidden())
                                 + (report.isUndone() ? ", and then undone" : "")
                                 + RolloutText.hint(report))
                 .row("keys", RolloutText.keys(report, RolloutText.MAX_NAMES))

@@ -13,6 +13,7 @@ import dev.rumor.client.cli.common.CommandGroup;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.ShowValues;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.cli.common.WaitOptions;
@@ -20,6 +21,7 @@ import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.cli.formats.ValueArgument;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.SchemaJson;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.ShortList;
@@ -77,7 +79,8 @@ public final class SchemaCommands {
                 .option(
                         named("--json-schema", "FILE", "A JSON Schema without remote references."),
                         File::new,
-                        file -> schemaFile = file));
+                        file -> schemaFile = file)
+                .option(ShowValues.option()));
     }
 
     private CommandSpec defineList() {
@@ -118,21 +121,23 @@ public final class SchemaCommands {
                 : SchemaRule.ofJsonSchema(pattern, ValueArgument.readText(schemaFile));
         try (RumorClient client = node.connect()) {
             SchemaReport report = client.setSchema(rule, "", wait);
+            HiddenValues hidden = ShowValues.hidden(spec, stdio);
             if (json) {
-                stdio.out().println(SchemaJson.report(report, !wait.isLocal()));
+                stdio.out().println(SchemaJson.report(report, !wait.isLocal(), hidden));
             } else {
-                describe(report).forEach(line -> stdio.out().println(TerminalText.escape(line)));
+                describe(report, hidden).forEach(line -> stdio.out().println(TerminalText.escape(line)));
             }
             stdio.out().flush();
             return MissingReceipts.report(report.acknowledgement(), wait, stdio);
         }
     }
 
-    private List<String> describe(SchemaReport report) {
+    private List<String> describe(SchemaReport report, HiddenValues hidden) {
         List<String> lines = new ArrayList<>();
         lines.add("set the rule for " + pattern + "; checked " + KeyWording.count(report.checked()) + ", "
                 + Quantity.number(report.invalid()) + " invalid");
-        report.violations().forEach(each -> lines.add("  " + each.key() + ": " + each.problem()));
+        report.violations()
+                .forEach(each -> lines.add("  " + each.key() + ": " + hidden.problem(each.key(), each.problem())));
         if (report.invalid() > report.violations().size()) {
             lines.add(
                     " " + ShortList.more(report.invalid() - report.violations().size()));

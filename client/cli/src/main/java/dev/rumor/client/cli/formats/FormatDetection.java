@@ -86,7 +86,8 @@ final class FormatDetection {
         if (begins(text, "\\{|/\\*|\\[\\s*\\{")) {
             return ImportFormat.JSON;
         } else if (begins(text, "(export\\h+)?\\w+\\h*=")) {
-            return ImportFormat.ENV;
+            // An env file would lose the conditions of Spring.
+            return text.contains("\nspring.") ? ImportFormat.PROPERTIES : ImportFormat.ENV;
         } else if (begins(text, "[\\w./-]+\\h*=")) {
             return ImportFormat.PROPERTIES;
         } else if (begins(text, "---|%YAML|\\S+\\h*:(\\s|$)")) {

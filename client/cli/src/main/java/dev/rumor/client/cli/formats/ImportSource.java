@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
-import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Quantity;
@@ -14,6 +13,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +34,7 @@ public final class ImportSource {
     private final ImportDialect dialect = new ImportDialect();
     private final SkippedKeys skipped = new SkippedKeys();
     private String path = STANDARD_INPUT;
+    private boolean hasPath;
     private @Nullable ImportFormat format;
     private String prefix = "";
     private String stripped = "";
@@ -53,9 +54,10 @@ public final class ImportSource {
                 .option(
                         named("--strip-prefix", "PREFIX", "First remove this text from the start of each key."),
                         text -> stripped = text)
-                .parameter(
-                        positional(0, "FILE", false, "A file or a directory. Default: standard input."),
-                        text -> path = text);
+                .parameter(positional(0, "FILE", false, "A file or a directory. Default: standard input."), text -> {
+                    path = text;
+                    hasPath = true;
+                });
         return dialect.addTo(command);
     }
 
@@ -92,12 +94,10 @@ public final class ImportSource {
                 + ": split it, or set a larger heap, as in RUMOR_JAVA_OPTS=-Xmx4g");
     }
 
-    public List<InputKey> read(Stdio stdio, HideOption hide) {
+    public List<InputKey> read(Stdio stdio) {
         List<InputKey> keys;
         try {
             keys = readPath(stdio);
-        } catch (RumorException e) {
-            throw hide.values().hidesAny() ? RumorException.of(e.code(), e.messageHiding(any -> true)) : e;
         } catch (InvalidTextException e) {
             throw RumorException.failed("cannot read " + name() + ": " + e.getMessage()
                     + "; name its encoding, as in --encoding ISO-8859-1 or UTF-16LE");
@@ -115,11 +115,9 @@ public final class ImportSource {
                     + "--strip-prefix " + prefix);
         }
         skipped.rename(stripped, prefix);
-        List<InputKey> renamed = prefix.isEmpty() && stripped.isEmpty()
+        return prefix.isEmpty() && stripped.isEmpty()
                 ? keys
                 : keys.stream().map(this::rename).toList();
-        hide.check(prefix, renamed.stream().map(InputKey::key).toList());
-        return renamed;
     }
 
     private String name() {
@@ -142,7 +140,14 @@ public final class ImportSource {
             if (stdio.isInteractive()) {
                 stdio.writeError("Reading the keys from standard input. Press Ctrl-D to finish.\n");
             }
-            return readStream(stdio.in(), "", stdio);
+            PushbackInputStream input = new PushbackInputStream(stdio.in());
+            int first = input.read();
+            if (first >= 0) {
+                input.unread(first);
+            } else if (!hasPath) {
+                throw RumorException.failed("FILE is missing and standard input is empty; name a file or a directory");
+            }
+            return readStream(first < 0 ? InputStream.nullInputStream() : input, "", stdio);
         }
         File file = new File(path).getAbsoluteFile();
         if (!file.isDirectory()) {

@@ -13,17 +13,21 @@ final class InputError {
 
     /// @param line counts from 1; 0 if the line is not known
     static RumorException at(int line, String problem) {
-        return line > 0 ? at("line " + line, problem) : RumorException.failed(problem);
+        return RumorException.failed(place(line) + problem);
     }
 
     /// The message of a library that parses this format.
     static RumorException ofParser(int line, String format, @Nullable String problem) {
-        return line > 0 ? at(line, "invalid " + format + ": " + problem) : at("invalid " + format, problem);
+        String start = "invalid " + format + ": ";
+        return quoting(line, start + problem, start + HiddenValues.DETAILS);
     }
 
     /// A parser can quote its input before the key is known, as for the password `*abc`, which is an alias in YAML.
-    private static RumorException at(String place, @Nullable String problem) {
-        return RumorException.failed(place + ": " + problem)
-                .quoting(HiddenValues.UNKNOWN_KEY, "cannot parse the input: " + place + ": " + HiddenValues.DETAILS);
+    static RumorException quoting(int line, String problem, String withoutInput) {
+        return at(line, problem).quoting(HiddenValues.UNKNOWN_KEY, place(line) + withoutInput);
+    }
+
+    private static String place(int line) {
+        return line > 0 ? "line " + line + ": " : "";
     }
 }

@@ -37,8 +37,7 @@ public record KeyDiff(Output out, boolean json, HiddenValues hidden) {
         } else if (Arrays.equals(before.value(), change.value())) {
             line("~", key, "(the same value is written again)");
         } else if (hidden.hides(key)) {
-            line("-", key, HiddenValues.VALUE);
-            line("+", key, HiddenValues.VALUE);
+            line("~", key, "");
         } else {
             printChangedLines(key, text(before.value()), text(change.value()));
         }
@@ -49,7 +48,7 @@ public record KeyDiff(Output out, boolean json, HiddenValues hidden) {
         if (after == null) {
             line("-", path, "(deleted)");
         } else if (hidden.hides(path)) {
-            line("~", path, HiddenValues.VALUE);
+            line(before == null ? "+" : "~", path, "");
         } else if (before == null && after.length == 0) {
             line("+", path, "(empty)");
         } else {
@@ -58,7 +57,7 @@ public record KeyDiff(Output out, boolean json, HiddenValues hidden) {
     }
 
     private String beginning(String key, byte[] value) {
-        return hidden.hides(key) ? HiddenValues.VALUE : KeyWording.shorten(TerminalText.escape(value));
+        return hidden.hides(key) ? "" : KeyWording.shorten(TerminalText.escape(value));
     }
 
     private static String text(byte[] value) {
@@ -105,6 +104,7 @@ public record KeyDiff(Output out, boolean json, HiddenValues hidden) {
 
     private void line(String sign, String place, String text) {
         // A byte order mark is invisible, and can be the only difference.
-        out.println(TerminalText.escape(sign + " " + place + "  " + text.replace("\uFEFF", "\\ufeff")));
+        String rest = text.isEmpty() ? "" : "  " + text.replace("\uFEFF", "\\ufeff");
+        out.println(TerminalText.escape(sign + " " + place + rest));
     }
 }

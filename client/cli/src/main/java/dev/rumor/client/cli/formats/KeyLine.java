@@ -6,6 +6,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.json.JsonStreams;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Suggestion;
+import dev.rumor.client.text.Timestamps;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -175,11 +176,14 @@ public final class KeyLine {
         }
     }
 
+    /// A file moves between hosts, so their zones must not decide whether a value has expired.
     private static long millisUntil(Field time) {
         try {
-            return Duration.between(Instant.now(), Instant.parse(time.text())).toMillis();
+            return Duration.between(Instant.now(), Timestamps.parse(time.text().strip(), null))
+                    .toMillis();
         } catch (DateTimeException | ArithmeticException invalid) {
-            throw new IllegalArgumentException("'expires' must be a time such as 2030-01-31T08:00:00Z");
+            throw new IllegalArgumentException(
+                    "'expires' must be a time such as 2030-01-31T08:00:00Z, with Z or an offset at its end");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.formats;
 
 import dev.rumor.client.RumorException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ final class Profiles {
 
     private static final String DEFAULT = "default";
     private static final Pattern CONDITION =
-            Pattern.compile("spring\\.(profiles|config\\.activate\\.on[-_]?[pP]rofile)(\\[\\d+])?");
+            Pattern.compile("(?i)spring\\.(profiles|config\\.activate\\.on[-_]?profile)(\\[\\d*])?");
     private static final Pattern PLATFORM =
             Pattern.compile("(?i)spring\\.config\\.activate\\.on[-_]?cloud[-_]?platform");
     private static final Pattern MORE_PROFILES = Pattern.compile("spring\\.profiles\\.(include|group\\.).*");
@@ -40,7 +41,9 @@ final class Profiles {
                 .toList();
         if (!dialect.profiles().isEmpty()) {
             return select(documents, InputKey::dottedKey, dialect);
-        } else if (documents.size() > 1) {
+        }
+        requireNoCondition(documents);
+        if (documents.size() > 1) {
             throw InputError.at(
                     nodes.get(1).line(),
                     "a second document begins: import each one separately, or " + advice(documents));
@@ -48,15 +51,16 @@ final class Profiles {
         return documents.isEmpty() ? List.of() : documents.get(0);
     }
 
-    static void warnOfMerging(List<List<InputKey>> documents, ImportDialect dialect) {
-        if (documents.size() == 1) {
-            return;
-        }
-        String text = "all documents are merged, and the last value counts; " + advice(documents);
-        documents.stream()
-                .filter(each -> !each.isEmpty())
-                .skip(1)
-                .forEach(each -> dialect.warn(each.get(0).line(), text));
+    /// Without a choice, the values for a test could replace those for production.
+    static void requireNoCondition(List<List<InputKey>> documents) {
+        documents.stream().flatMap(Profiles::conditions).findFirst().ifPresent(condition -> {
+            throw InputError.at(condition.line(), "the document has a condition of Spring: " + advice(documents));
+        });
+    }
+
+    static Stream<InputKey> conditions(Collection<InputKey> document) {
+        return Stream.concat(matching(document, CONDITION), matching(document, PLATFORM))
+                .filter(each -> !each.text().isBlank());
     }
 
     private static String advice(List<List<InputKey>> documents) {
@@ -72,7 +76,7 @@ final class Profiles {
         return names;
     }
 
-    private static Stream<InputKey> matching(List<InputKey> document, Pattern name) {
+    private static Stream<InputKey> matching(Collection<InputKey> document, Pattern name) {
         return document.stream().filter(each -> name.matcher(each.dottedKey()).matches());
     }
 

@@ -3,14 +3,12 @@ package dev.rumor.client.cli.formats;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Parses Java properties. [Properties] gets one entry at a time, because it reports neither lines nor repeated names.
@@ -25,24 +23,20 @@ final class PropertyFile {
     /// Returns the keys sorted by name.
     static List<InputKey> parse(String text, ImportDialect dialect) throws IOException {
         List<List<InputKey>> documents = documents(text.lines().toList(), dialect);
-        List<InputKey> keys;
-        if (dialect.profiles().isEmpty()) {
-            Profiles.warnOfMerging(documents, dialect);
-            keys = documents.stream().flatMap(List::stream).toList();
-        } else {
-            keys = Profiles.select(documents, InputKey::key, dialect);
-        }
-        if (documents.size() == 1) { // no key is repeated
-            return keys.stream().sorted(Comparator.comparing(InputKey::key)).toList();
-        }
         Map<String, InputKey> sorted = new TreeMap<>();
-        keys.forEach(each -> sorted.put(each.key(), each));
+        if (dialect.profiles().isEmpty()) {
+            Profiles.requireNoCondition(documents);
+            documents.forEach(document -> document.forEach(each -> dialect.put(sorted, each)));
+        } else {
+            Profiles.select(documents, InputKey::key, dialect).forEach(each -> sorted.put(each.key(), each));
+        }
         return List.copyOf(sorted.values());
     }
 
     private static List<List<InputKey>> documents(List<String> lines, ImportDialect dialect) throws IOException {
-        List<List<InputKey>> documents = new ArrayList<>();
+        List<Map<String, InputKey>> documents = new ArrayList<>();
         Map<String, InputKey> keys = new LinkedHashMap<>();
+        boolean beginsWithComment = false;
         for (int k = 0; k < lines.size(); k++) {
             int first = k;
             String line = lines.get(k);
@@ -50,18 +44,38 @@ final class PropertyFile {
             if (equals > 0 && isPlain(line)) {
                 dialect.put(keys, InputKey.set(line.substring(0, equals), line.substring(equals + 1), k + 1));
             } else if (isSeparator(lines, k)) {
-                documents.add(List.copyOf(keys.values()));
-                keys.clear();
-            } else if (!COMMENT.matcher(line).lookingAt()) {
+                add(documents, keys, beginsWithComment, dialect);
+                keys = new LinkedHashMap<>();
+                beginsWithComment = false;
+            } else if (COMMENT.matcher(line).lookingAt()) {
+                beginsWithComment |= keys.isEmpty() && !line.isBlank();
+            } else {
                 while (k + 1 < lines.size() && continues(lines.get(k))) {
                     k++;
                 }
-                entry(String.join("\n", lines.subList(first, k + 1)), first + 1, dialect)
-                        .forEach(each -> dialect.put(keys, each));
+                for (InputKey each : entry(String.join("\n", lines.subList(first, k + 1)), first + 1, dialect)) {
+                    dialect.put(keys, each);
+                }
             }
         }
-        documents.add(List.copyOf(keys.values()));
-        return documents;
+        add(documents, keys, beginsWithComment, dialect);
+        return documents.stream().map(each -> List.copyOf(each.values())).toList();
+    }
+
+    /// For Spring, dashes before a comment are decoration, so the previous condition still applies. A condition of its
+    /// own shows that the author has meant a new document.
+    private static void add(
+            List<Map<String, InputKey>> documents,
+            Map<String, InputKey> keys,
+            boolean beginsWithComment,
+            ImportDialect dialect) {
+        if (beginsWithComment
+                && !documents.isEmpty()
+                && Profiles.conditions(keys.values()).findAny().isEmpty()) {
+            keys.values().forEach(each -> dialect.put(documents.get(documents.size() - 1), each));
+        } else if (!keys.isEmpty()) {
+            documents.add(keys);
+        }
     }
 
     /// Such a line needs no parser, and [Properties] allocates large buffers for each call.
@@ -92,7 +106,7 @@ final class PropertyFile {
         return (line.length() - end) % 2 == 1;
     }
 
-    private static Stream<InputKey> entry(String text, int line, ImportDialect dialect) throws IOException {
+    private static List<InputKey> entry(String text, int line, ImportDialect dialect) throws IOException {
         if (dialect.encoding().isEmpty() && text.chars().anyMatch(each -> each > 127)) {
             dialect.warn(
                     line,
@@ -106,6 +120,7 @@ final class PropertyFile {
             throw InputError.at(line, "\\u needs four hexadecimal digits in properties: write a backslash as \\\\");
         }
         return properties.stringPropertyNames().stream()
-                .map(name -> InputKey.set(name, properties.getProperty(name, ""), line));
+                .map(name -> InputKey.set(name, properties.getProperty(name, ""), line))
+                .toList();
     }
 }

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.toml.TomlFactory;
 import tools.jackson.dataformat.toml.TomlMapper;
@@ -38,7 +39,10 @@ final class TomlDocuments {
                     .replaceAll(", from `[^`]*`", "")
                     .replace("Unknown token", "unexpected text; a string needs quotes");
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            throw InputError.ofParser(line, "TOML", pastedText(text, line).orElse(KeyWording.shorten(problem)));
+            Optional<String> pasted = pastedText(text, line);
+            throw pasted.isPresent() || e instanceof StreamConstraintsException
+                    ? InputError.at(line, "invalid TOML: " + pasted.orElse(KeyWording.shorten(problem)))
+                    : InputError.ofParser(line, "TOML", KeyWording.shorten(problem));
         }
     }
 

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 
 /// The value of a single key: an argument, the content of a file, or standard input.
 @NullMarked
@@ -18,7 +20,8 @@ public final class ValueArgument {
     private ValueArgument() {}
 
     /// Reads standard input if both the value and the file are null.
-    public static byte[] read(@Nullable String value, @Nullable File file, Stdio stdio) throws IOException {
+    public static byte[] read(@Nullable String value, @Nullable File file, Stdio stdio, CommandSpec command)
+            throws IOException {
         if (value != null) {
             return value.getBytes(StandardCharsets.UTF_8);
         }
@@ -28,7 +31,12 @@ public final class ValueArgument {
         if (stdio.isInteractive()) {
             stdio.writeError("Reading the value from standard input. Press Ctrl-D to finish.\n");
         }
-        return stdio.in().readNBytes(RumorClient.MAX_PAYLOAD_BYTES + 1);
+        byte[] content = stdio.in().readNBytes(RumorClient.MAX_PAYLOAD_BYTES + 1);
+        if (content.length == 0) { // a script has an unset variable, or the program before the pipe has failed
+            throw new ParameterException(
+                    command.commandLine(), "VALUE is missing and standard input is empty; pass '' for an empty value");
+        }
+        return content;
     }
 
     /// Reads a file that must contain UTF-8.

@@ -109,7 +109,8 @@ public final class YamlDocuments {
     private DocumentNode resolve(String alias, int line) {
         Anchored anchored = anchors.get(alias);
         if (anchored == null) {
-            throw InputError.at(line, "the alias *" + alias + " has no complete anchor before it; text needs quotes");
+            String problem = " has no complete anchor before it; text needs quotes";
+            throw InputError.quoting(line, "the alias *" + alias + problem, "an alias (*)" + problem);
         }
         bytes += anchored.bytes();
         aliasBytes += anchored.bytes();
@@ -122,7 +123,8 @@ public final class YamlDocuments {
     private static void checkTag(Optional<String> tag, int line) {
         String name = tag.orElse("!!str").replace(STANDARD_TAG, "!!");
         if (!TAGS.contains(name)) {
-            throw InputError.at(line, "the tag " + name + " is not supported; text needs quotes");
+            String problem = " is not supported; text needs quotes";
+            throw InputError.quoting(line, "the tag " + name + problem, "the tag (!)" + problem);
         }
     }
 

@@ -127,8 +127,8 @@ class ImportFormatsTest {
         a.yaml       | a: 1¶---¶b: 2                        | line 3: a second document
         a.yaml       | a: 1¶b: c: d                         | line 2: invalid YAML
         a.yaml       | a:¶  b:\u00a01                       | line 2: YAML reads a no-break space
-        a.yaml       | a: !vault x                          | the tag !vault
-        a.yaml       | a: &x [*x]                           | the alias *x
+        a.yaml --show-values | a: !vault x                  | the tag !vault
+        a.yaml --show-values | a: &x [*x]                   | the alias *x
         a.yaml       | a: {{ b }}                           | a name must be text
         a.json       | {"a": [1,                            | the JSON is incomplete
         a.json       | {"a": "\\ud83e"}                     | not valid Unicode
@@ -227,14 +227,52 @@ class ImportFormatsTest {
     }
 
     @Test
-    void propertiesAreMergedWithAWarningUnlessAProfileIsChosen() throws IOException {
+    void propertiesWithAProfileNeedAChoice() throws IOException {
         String text = "port=8080¶a[0]=x¶a[1]=y¶#---¶spring.config.activate.on-profile=prod¶# x¶#---¶port=80¶a[0]=z";
-        Result merged = importFile("a.properties", text);
-        assertThat(written(merged)).contains("port=80", "a[1]=y", "spring.config.activate.on-profile=prod");
-        assertThat(merged.err()).contains("a.properties, line 5: ", "--profile default|prod");
+        assertRefused(importFile("a.properties", text), "line 5: the document has a condition of Spring");
+        assertRefused(importFile("a.properties", text), "--profile default|prod");
         assertThat(written(importFile("a.properties --profile=prod", text))).containsExactly("a[0]=z", "port=80");
         assertThat(written(importFile("a.properties --profile=default", text)))
                 .containsExactly("a[0]=x", "a[1]=y", "port=8080");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        a.properties | spring.profiles=test¶db=test
+        a.properties | db=prod¶!---¶Spring.Config.Activate.onProfile : test¶db=test
+        a.properties | db=prod¶# for tests¶#---¶spring.config.activate.on-profile[]=test,dev¶db=test
+        a.properties | db=prod¶#---¶spring.config.activate.on-cloud-platform=kubernetes¶db=test
+        no-ending    | db=prod¶#---¶spring.config.activate.on-profile=test¶db=test
+        a.yml        | spring: {config: {activate: {on-profile: [test]}}}¶db: test
+        a.yml        | db: prod¶---¶spring.profiles: '!prod'¶db: test
+        """)
+    void eachFormOfAConditionNeedsAProfile(String file, String text) throws IOException {
+        assertRefused(importFile(file, text), "has a condition of Spring: choose with --profile default");
+    }
+
+    @Test
+    void documentsWithoutAConditionNeedNoProfile() throws IOException {
+        Result result = importFile("a.properties", "a=1¶#---¶spring.profiles.active=prod");
+        assertThat(result.err()).doesNotContain("warning");
+        assertThat(written(result)).containsExactly("a=1", "spring.profiles.active=prod");
+    }
+
+    @Test
+    void dashesAroundAHeadingDoNotEndAProfile() throws IOException {
+        String text = "db=prod¶#---¶# tests¶spring.config.activate.on-profile=test¶#---¶# database¶#---¶db=test";
+        assertThat(written(importFile("a.properties --profile=default", text))).containsExactly("db=prod");
+        assertThat(written(importFile("a.properties --profile=test", text))).containsExactly("db=test");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        a.yml | k: *s3cret    | an alias (*) has no complete anchor
+        a.yml | k: !s3cret x  | the tag (!) is not supported
+        a.yml | k: !s3cret!a x | invalid YAML: the details are hidden without --show-values
+        """)
+    void anErrorQuotesTheInputOnlyOnRequest(String file, String text, String problem) throws IOException {
+        assertThat(importFile(file, text).err()).contains("line 1: " + problem).doesNotContain("s3cret");
+        assertThat(importFile(file + " --show-values", text).err()).contains("s3cret");
     }
 
     @ParameterizedTest

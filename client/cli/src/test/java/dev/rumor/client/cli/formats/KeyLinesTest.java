@@ -18,7 +18,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -132,6 +135,8 @@ class KeyLinesTest {
                 "{'key':'a','value':'1','node':{'key':'b'}}    | 'node' must be a string",
                 "{'key':'a','deleted':'true'}                  | 'deleted' must be true or false",
                 "{'key':'a','value':'1','while_up':1}          | 'while_up' must be true or false",
+                "{'key':'a','value':'1','expires':'2999-01-31 08:00:00'} | 'expires' must be a time such as",
+                "{'key':'a','value':'1','expires':'23:59Z'}    | 'expires' must be a time such as",
                 "{'key':'a','value':'1','expires':'30s'}       | 'expires' must be a time such as",
                 "{'key':'a','value':'1','expires':'+999999999-01-01T00:00:00Z'} | 'expires' must be a time such as",
             })
@@ -161,6 +166,21 @@ class KeyLinesTest {
                 KeyChange.set("a", json("\uFEFF")),
                 KeyChange.set("b", json("")),
                 KeyChange.set("7", json("")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'T'HH:mm:ssXXX", " HH:mm:ss.SSSSSSxxx", "'T'HH:mm:ssxx", " HH:mm:ss xx", " HH:mm:ssx"})
+    void anExpiryCanHaveASpaceAndAnyFormOfOffset(String pattern) throws IOException {
+        Instant end = Instant.now().plus(Duration.ofDays(2));
+        for (ZoneOffset offset : List.of(ZoneOffset.UTC, ZoneOffset.ofHours(-8))) {
+            String time = DateTimeFormatter.ofPattern("uuuu-MM-dd" + pattern).format(end.atOffset(offset));
+            assertThat(runBothCommands(json("{'key':'a','value':'1','expires':'" + time + "'}")))
+                    .allSatisfy(
+                            result -> assertThat(result.code()).as(result.err()).isZero());
+        }
+        assertThat(keys.written())
+                .hasSize(4)
+                .allSatisfy(each -> assertThat(each.ttl()).isBetween(Duration.ofHours(47), Duration.ofHours(48)));
     }
 
     @Test

@@ -113,7 +113,7 @@ final class Builtins {
         Optional<String> value = call.inputs.key(call.text(0));
         return value.isEmpty() && call.has(1)
                 ? call.value(1)
-                : value.orElseThrow(() -> MissingValue.ofKey(call.text(0)));
+                : value.orElseThrow(() -> new MissingValue("key", call.text(0)));
     }
 
     private static Object service(Call call) {

@@ -70,12 +70,16 @@ final class Operators {
     }
 
     /// `or` also supplies a default. With `root: no` in YAML, `vars.root or "yes"` is true, but must print `no`.
+    /// Doubtful text becomes the result, so it can be printed, and a condition refuses it.
     private static @Nullable Object or(@Nullable Object left, Expression<?> right, Rendering run) {
-        if (Values.isTrue(left)) {
+        if (Values.isDoubtful(left) || Values.isTrue(left)) {
             return left;
         }
         Object other = run.evaluate(right);
-        return left instanceof Values.Switch word ? new Values.Switch(word.text(), Values.isTrue(other)) : other;
+        if (left instanceof Values.Switch word) {
+            return Values.isDoubtful(other) ? word.text() : new Values.Switch(word.text(), Values.isTrue(other));
+        }
+        return other;
     }
 
     /// The left side is always a condition, so its text must not survive in `CONDITION and A or B`.

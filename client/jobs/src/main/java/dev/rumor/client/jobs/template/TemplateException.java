@@ -11,36 +11,34 @@ public final class TemplateException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final String place;
-    private final boolean isLimit;
-    private final @Nullable String missingKey;
 
     TemplateException(String name, int line, String cause) {
-        this(name + ", line " + line, cause, false, null);
+        this(name + ", line " + line, cause, null);
     }
 
     TemplateException(String name, int line, Throwable cause) {
-        this(
-                name + ", line " + line,
-                String.valueOf(cause.getMessage()),
-                cause instanceof LimitExceeded,
-                cause instanceof MissingValue missing ? missing.key : null);
+        this(name + ", line " + line, String.valueOf(cause.getMessage()), cause);
     }
 
-    private TemplateException(String place, String cause, boolean isLimit, @Nullable String missingKey) {
-        super(place + ": " + cause);
+    private TemplateException(String place, String problem, @Nullable Throwable cause) {
+        super(place + ": " + problem, cause);
         this.place = place;
-        this.isLimit = isLimit;
-        this.missingKey = missingKey;
     }
 
-    /// The name of the key whose absence is the cause. The template can have computed it from other values.
-    public Optional<String> missingKey() {
-        return Optional.ofNullable(missingKey);
+    /// Describes the cause without a value.
+    ///
+    /// @param source the template, which can have computed a missing name from a value unless it contains the name
+    public Optional<String> summary(String source) {
+        if (getCause() instanceof MissingValue missing && source.contains(missing.name)) {
+            return Optional.of(missing.summary);
+        }
+        return getCause() instanceof UnusableValue unusable ? Optional.of(unusable.problem) : Optional.empty();
     }
 
-    /// Whether the message only names a limit of time or memory, and so quotes nothing.
-    public boolean isLimit() {
-        return isLimit;
+    /// Whether the message quotes neither the template nor its data.
+    public boolean quotesNothing() {
+        return getCause() instanceof LimitExceeded
+                || getCause() instanceof UnusableValue unusable && unusable.problem.equals(unusable.getMessage());
     }
 
     /// Returns the name of the template and the line, without any data.

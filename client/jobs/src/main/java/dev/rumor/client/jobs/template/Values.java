@@ -1,6 +1,5 @@
 package dev.rumor.client.jobs.template;
 
-import dev.rumor.client.RumorException;
 import io.pebbletemplates.pebble.node.ForNode;
 import io.pebbletemplates.pebble.utils.OperatorUtils;
 import java.math.BigDecimal;
@@ -23,6 +22,8 @@ final class Values {
 
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,18}");
     private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}(\\.[0-9]{1,99})?([eE][-+]?[0-9]{1,2})?");
+    private static final Pattern NEGATIVE =
+            Pattern.compile("(?i)\\s{0,9}+(false|no?|off|0|disabled?|none|null)\\s{0,9}+");
     private static final int MAX_QUOTED = 200;
 
     /// A number of a document keeps its text, so `1.10` does not become `1.1`.
@@ -85,7 +86,18 @@ final class Values {
         if (value instanceof Switch word) {
             return word.isOn();
         }
+        if (isDoubtful(value)) {
+            throw new UnusableValue(
+                    "a condition is text that can mean false; convert each value with '| bool', compare it with"
+                            + " '==', or test it with 'is not empty'",
+                    "");
+        }
         return isNumber(value) ? number(value).doubleValue() != 0 : !isEmpty(value);
+    }
+
+    /// Pebble and Jinja take all text that is not empty as true, but the writer of such a word rarely means that.
+    static boolean isDoubtful(@Nullable Object value) {
+        return value instanceof String text && NEGATIVE.matcher(text).matches();
     }
 
     static boolean isEmpty(@Nullable Object value) {
@@ -157,13 +169,15 @@ final class Values {
         }
         if (isText(value)) {
             // Otherwise, a default would hide a forgotten `from_json`.
-            throw expected("a map with the field " + describe(field), value);
+            throw new UnusableValue(
+                    "expected a map", " with the field " + describe(field) + ", not " + describe(value));
         }
         throw new MissingValue("field", field);
     }
 
-    static RumorException expected(String type, @Nullable Object value) {
-        return RumorException.failed("expected " + type + ", not " + describe(value));
+    /// @param type quotes no data
+    static UnusableValue expected(String type, @Nullable Object value) {
+        return new UnusableValue("expected " + type, ", not " + describe(value));
     }
 
     static String describe(@Nullable Object value) {

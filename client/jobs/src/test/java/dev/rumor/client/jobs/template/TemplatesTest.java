@@ -178,10 +178,47 @@ class TemplatesTest {
         for (String off : List.of("v.a", "v.a | default(true)", "v.list | first", "v.a or v.a", "v.a and v.b")) {
             assertThat(render(start + off + end)).as(off).isEqualTo("000");
         }
-        for (String on : List.of("v.b", "v.quoted", "v.tagged", "v.a or v.b", "v.a or v.a or v.b", "not v.a")) {
+        for (String on : List.of("v.b", "v.a or v.b", "v.a or v.a or v.b", "not v.a")) {
             assertThat(render(start + on + end)).as(on).isEqualTo("111");
         }
+        for (String text : List.of("v.quoted", "v.tagged", "v.a or v.quoted")) {
+            assertFails(start + text + end, "can mean false");
+        }
         assertThat(render(start + "v.a and 'x' or 'y' %}{{ c }}")).isEqualTo("y");
+        assertThat(render(start + "v.a or 'false' %}{{ c }}")).isEqualTo(word);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"false", "False\n", "FALSE \r\n\n", "no", "N", "off", "0", "disabled", "None", "null"})
+    void textThatCanMeanFalseIsNoCondition(String word) {
+        keys.put("flag", word);
+        for (String use : List.of(
+                "{% if f %}{% endif %}",
+                "{% if false %}{% elseif f %}{% endif %}",
+                "{{ not f }}",
+                "{{ f ? 1 : 0 }}",
+                "{{ f and true }}",
+                "{% if true and f %}{% endif %}",
+                "{% if f or true %}{% endif %}",
+                "{% if '' or f %}{% endif %}",
+                "{% set c = f or true %}{{ c ? 1 : 0 }}")) {
+            assertThatThrownBy(() -> render("{% set f = key('flag') %}\n" + use))
+                    .as(use)
+                    .hasMessageStartingWith("t.peb, line 2: a condition is text that can mean false")
+                    .hasMessageContaining("| bool")
+                    .isInstanceOfSatisfying(
+                            TemplateException.class,
+                            e -> assertThat(e.quotesNothing()).isTrue());
+        }
+    }
+
+    @Test
+    void textThatCanMeanFalseCanBeConvertedComparedAndPrinted() throws Exception {
+        String start = "{% set f = 'off' %}";
+        assertThat(render(start + "{{ f | bool ? 1 : 0 }} {{ f == 'off' ? 1 : 0 }} {{ f is not empty ? 1 : 0 }}"))
+                .isEqualTo("0 1 1");
+        assertThat(render(start + "{{ f or 'on' }} {{ true and f or 'on' }} {{ 'offer' and '007' ? 1 : 0 }}"))
+                .isEqualTo("off off 1");
     }
 
     @ParameterizedTest
