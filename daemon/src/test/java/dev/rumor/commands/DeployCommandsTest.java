@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import dev.rumor.client.Address;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
@@ -19,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -33,6 +38,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /// Runs `deploy`, `usage` and `schema` against real nodes. Each test has a prefix of its own.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -346,6 +352,15 @@ class DeployCommandsTest {
     @Test
     void aFailedCheckCannotQuoteAHiddenValue() throws Exception {
         address = TestNodes.address(nodes.start("quoting").ready().join());
+        Queue<String> log = new ConcurrentLinkedQueue<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                log.add(line.getFormattedMessage());
+            }
+        };
+        appender.start();
+        ((Logger) LoggerFactory.getLogger("rumor.quoting")).addAppender(appender);
         run(0, "service add web --port 80 --check-ttl 1h");
         run(0, "service report web");
         write("k", "s3cret");
@@ -362,6 +377,8 @@ class DeployCommandsTest {
             runHiding(1, "rollout status --follow" + format);
             runHiding(6, "rollout undo " + deploy.id() + format);
         }
+        await().until(() -> log.toString().contains("failed in stage"));
+        assertThat(log).filteredOn(line -> line.contains("rollout")).noneMatch(line -> line.contains("s3cret"));
     }
 
     @Test

@@ -66,7 +66,7 @@ class ImportFuzzTest {
                     INI);
 
     private static final FuzzTarget PROPERTY_FILES = new FuzzTarget(300)
-            .text("properties", REFERENCES, read(ImportFormat.PROPERTIES), PROPERTIES)
+            .text("properties", REFERENCES, read(ImportFormat.PROPERTIES), PROPERTIES.replace("spring.", ""))
             .text(
                     "properties of a profile",
                     List.of("${", "${A}", "${B:", "(", ")", "!", "&", "|", "\n#---\n"),
