@@ -20,6 +20,7 @@ public final class Finding extends WrappedResult<DoctorReply.Finding> {
             "capacity",
             "version",
             "duplicate",
+            "restore",
             "certificate",
             "secret_file",
             "file",

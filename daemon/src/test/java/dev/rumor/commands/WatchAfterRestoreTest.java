@@ -20,12 +20,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WatchAfterRestoreTest {
-    @Test
-    void aWatchContinuesInTheRestoredClusterButNotInAnUnrelatedOne(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "second"})
+    void aWatchContinuesInTheRestoredClusterButNotInAnUnrelatedOne(String cluster, @TempDir Path directory)
+            throws IOException {
         try (TestNodes nodes = new TestNodes()) {
             Rumor old = nodes.start("n1").ready().join();
             old.set("saved", new byte[1]).join();
@@ -37,7 +40,7 @@ class WatchAfterRestoreTest {
             assertThat(RumorCommand.commandLine(stdio, Map.of(), restore).execute(restore))
                     .isZero();
             Rumor restored = nodes.start(
-                    "n1", Map.of("cluster", "second", "ephemeral", "false", "data-dir", directory + "/data"));
+                    "n1", Map.of("cluster", cluster, "ephemeral", "false", "data-dir", directory + "/data"));
             Rumor unrelated = nodes.start("n1", Map.of("cluster", "staging"));
 
             List<Address> all = List.of(old.address(), restored.address(), unrelated.address());
@@ -48,7 +51,7 @@ class WatchAfterRestoreTest {
                 assertThat(events(watch)).containsExactly("reset", "saved");
                 restored.close();
                 assertThatThrownBy(() -> events(watch))
-                        .hasMessage("the cursor belongs to the cluster 'second', not to 'staging'");
+                        .hasMessage("the cursor belongs to the cluster '" + cluster + "', not to 'staging'");
                 assertThat(AssembledNode.of(unrelated).api().doctor().failingWatchers())
                         .isOne();
             }

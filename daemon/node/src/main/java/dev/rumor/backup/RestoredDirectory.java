@@ -14,6 +14,7 @@ import dev.rumor.storage.keys.SqliteRowStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -99,9 +100,11 @@ final class RestoredDirectory {
             RestoredStore store = new RestoredStore(rows, System.currentTimeMillis());
             BackupSummary summary = file.read(store);
             new DirectoryFormat(directory.disk()).complete();
-            // The clock of a spare host can be behind.
-            long millis = Math.max(System.currentTimeMillis(), summary.time().toEpochMilli() + 1);
-            new RestoreMark(millis, null, 0).write(directory.path());
+            // The clock of a spare host can be behind, and two restores of one backup must still differ.
+            long now = System.currentTimeMillis();
+            long taken = summary.time().toEpochMilli();
+            long millis = now > taken ? now : taken + new SecureRandom().nextLong(1, 1_000_000);
+            new RestoreMark(millis, null).write(directory.path());
             // Without the ids of the original, its later statements do not hold in a drill.
             new StatementFile(true, List.of(), store.ended().statements()).write(directory.path());
             return store.ended().result(summary, RestoreMark.name(millis));

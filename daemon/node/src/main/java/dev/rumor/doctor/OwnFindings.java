@@ -36,7 +36,8 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
         if (keys.refusal().isPresent()) {
             return critical("duplicate", keys.refusal().get()).stream().toList();
         }
-        List<Finding> findings = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>(
+                keys.restoreRefusals().findings(name, keys.outOfContact().isPresent()));
         Optional<MemberFault> fault = state.faults().stream()
                 .filter(each -> each.member().equals(name))
                 .findAny();

@@ -30,11 +30,17 @@ public final class NodeConfig {
 
     private final Map<Setting<?>, Object> values;
     private final String name;
+    private final Optional<DefaultDirectory> defaultDirectory;
 
     /// The settings whose values are not defaults.
     private final Set<Setting<?>> explicit;
 
-    private NodeConfig(Map<Setting<?>, Object> values, Set<Setting<?>> explicit, String name) {
+    private NodeConfig(
+            Map<Setting<?>, Object> values,
+            Set<Setting<?>> explicit,
+            String name,
+            Optional<DefaultDirectory> defaultDirectory) {
+        this.defaultDirectory = defaultDirectory;
         this.values = values;
         this.explicit = explicit;
         this.name = name;
@@ -51,15 +57,18 @@ public final class NodeConfig {
         Map<Setting<?>, Object> values = sources.values();
         values.put(NodeSettings.RETAIN_HARD, retainHard(sources));
         values.remove(NodeSettings.DATA_DIR);
-        Optional<Path> directory = dataDir(sources, () -> defaultDataDir(sources));
+        Optional<Path> directory =
+                dataDir(sources, () -> DefaultDirectory.of(sources).path());
         directory.ifPresent(path -> values.put(NodeSettings.DATA_DIR, path));
-        String name =
-                directory.isPresent() && sources.find(NodeSettings.DATA_DIR).isEmpty()
-                        ? directory.get().getFileName().toString()
-                        : sources.find(NodeSettings.NAME).orElseGet(HostName::asNodeName);
+        Optional<DefaultDirectory> place = directory
+                .filter(_ -> sources.find(NodeSettings.DATA_DIR).isEmpty())
+                .map(_ -> DefaultDirectory.of(sources));
+        String name = place.isPresent()
+                ? directory.get().getFileName().toString()
+                : sources.find(NodeSettings.NAME).orElseGet(HostName::asNodeName);
         Set<Setting<?>> explicit = new HashSet<>(values.keySet());
         explicit.removeIf(each -> sources.find(each).isEmpty());
-        NodeConfig config = new NodeConfig(values, explicit, name);
+        NodeConfig config = new NodeConfig(values, explicit, name, place);
         config.checkSecurity();
         if (!config.isSecured()) {
             config.checkOpenAddress(
@@ -137,11 +146,6 @@ public final class NodeConfig {
         return hard;
     }
 
-    static Path defaultDataDir(ConfigSources sources) {
-        Path cluster = StateDirectory.in(sources.environment()).resolve(sources.get(NodeSettings.CLUSTER));
-        return cluster.resolve(sources.find(NodeSettings.NAME).orElseGet(() -> StateDirectory.defaultName(cluster)));
-    }
-
     /// The data directory, or empty for an ephemeral node. If one source contains `data-dir` and another one
     /// `ephemeral`, the source with the higher priority decides. So the command line can override a file or the
     /// environment of a container image.
@@ -177,7 +181,8 @@ public final class NodeConfig {
         changed.put(setting, value);
         Set<Setting<?>> nowExplicit = new HashSet<>(explicit);
         nowExplicit.add(setting);
-        return new NodeConfig(changed, nowExplicit, setting == NodeSettings.NAME ? (String) value : name);
+        return new NodeConfig(
+                changed, nowExplicit, setting == NodeSettings.NAME ? (String) value : name, defaultDirectory);
     }
 
     boolean isSet(Setting<?> setting) {
@@ -192,6 +197,11 @@ public final class NodeConfig {
     /// The data directory; empty for an ephemeral node.
     public Optional<Path> dataDir() {
         return find(NodeSettings.DATA_DIR);
+    }
+
+    /// Empty if the settings name the data directory, or if the node has none.
+    Optional<DefaultDirectory> defaultDirectory() {
+        return defaultDirectory.filter(_ -> !isSet(NodeSettings.DATA_DIR));
     }
 
     /// The value of the tag `zone`; empty if this member has none.

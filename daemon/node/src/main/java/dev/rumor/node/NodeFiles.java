@@ -24,6 +24,9 @@ public final class NodeFiles {
         if (config.dataDir().isPresent()) {
             Path directory = config.dataDir().get().toAbsolutePath();
             try {
+                if (config.defaultDirectory().isPresent()) {
+                    config.defaultDirectory().get().check(directory);
+                }
                 String owner = DataDirectory.check(directory).orElse(config.name());
                 named = config.with(NodeSettings.NAME, nodeName(directory, owner, config));
             } catch (IOException unusable) {

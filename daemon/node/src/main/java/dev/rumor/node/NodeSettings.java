@@ -71,8 +71,8 @@ public final class NodeSettings {
             "NAME",
             "",
             RestoreMark::parseName,
-            "Let the cluster of this restore merge with another one, such as its original. The log of a refused node"
-                    + " has the name."));
+            "Merge a restored cluster with its old hosts, which can undo the restore. The log of a refused node has the"
+                    + " name."));
 
     public static final Setting<Path> SECRET_FILE = NETWORK.add(Setting.of(
             "secret-file",

@@ -24,6 +24,7 @@ import dev.rumor.tcp.TcpHost;
 import dev.rumor.tcp.peers.NodeSignatures;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -114,10 +115,10 @@ final class StartedNode {
             return new StartedNode(
                     config, startHost(config, (post, loop) -> new MemoryStore(post), observer, adjust), observer);
         }
-        if (!config.isSet(NodeSettings.NAME) && !config.isSet(NodeSettings.DATA_DIR)) {
-            StateDirectory.warnOfOtherNames(config.dataDir().get(), LoggerFactory.getLogger("rumor." + config.name()));
-        }
-        DataDirectory directory = DataDirectory.open(config.dataDir().get(), config.name());
+        Path path = config.dataDir().get();
+        DataDirectory directory = config.defaultDirectory().isPresent()
+                ? config.defaultDirectory().get().open(path, config.name())
+                : DataDirectory.open(path, config.name());
         StoreOptions options = StoreOptions.of(directory, directory, config.get(NodeSettings.RETAIN_BYTES));
         try {
             NodeConfig named =

@@ -31,7 +31,7 @@ public final class StoppedNode implements AutoCloseable {
 
     /// The directory of a daemon with these settings and without `data-dir`.
     public static Path defaultPath(ConfigSources sources) {
-        return NodeConfig.defaultDataDir(sources);
+        return DefaultDirectory.of(sources).path();
     }
 
     /// Never creates a directory.
@@ -71,6 +71,22 @@ public final class StoppedNode implements AutoCloseable {
     /// Whether the keys are in the store, and not in the files of an earlier release.
     public boolean hasStore() throws IOException {
         return DirectoryMigration.hasStore(directory.disk());
+    }
+
+    /// False only if the store is intact, and has no key that clients see.
+    boolean mayHaveKeys() throws IOException {
+        if (!hasStore() || Files.notExists(path().resolve(SqliteRowStore.NAME))) {
+            return true;
+        }
+        try (RowStore rows = new SqliteRowStore(path())) {
+            boolean[] isFound = {false};
+            return new StoredMap(rows)
+                            .read(entry -> isFound[0] |= entry.isForClients())
+                            .isEmpty()
+                    || isFound[0];
+        } catch (StoreException damaged) {
+            return true;
+        }
     }
 
     /// Makes this the empty directory of a node with another name, and returns the place of its former files.

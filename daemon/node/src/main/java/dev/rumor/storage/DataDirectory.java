@@ -63,6 +63,20 @@ public final class DataDirectory implements AutoCloseable {
         return Files.isRegularFile(path.resolve(NODE_FILE));
     }
 
+    /// Whether another process has opened the directory.
+    public static boolean isInUse(Path path) {
+        try {
+            if (OPEN_DIRECTORIES.contains(path.toRealPath())) {
+                return false;
+            }
+            try (FileChannel file = FileChannel.open(path.resolve(LOCK_FILE), LinkOption.NOFOLLOW_LINKS)) {
+                return file.tryLock(0, Long.MAX_VALUE, true) == null;
+            }
+        } catch (IOException noLock) {
+            return false;
+        }
+    }
+
     /// Opens and locks the directory, and creates it if it does not exist.
     ///
     /// @param name name of the node if the directory is new

@@ -14,22 +14,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Notes that a data directory belongs to a cluster that was restored from a backup, or must stay apart from one.
-/// Other directories lack the file.
+/// Notes that a data directory belongs to a cluster that was restored from a backup. Other directories lack the file.
 ///
-/// @param millis the time of the restore, which also identifies it; 0 for the original side
+/// @param millis the time of the restore, which also identifies it; 0 without a restore
 /// @param founder the restored node; null in its own directory until it has met another node
-/// @param joinedMillis when the empty node has found its cluster, or 0. Its member entry dates from its first start
 @NullMarked
-public record RestoreMark(long millis, @Nullable Origin founder, long joinedMillis) {
+public record RestoreMark(long millis, @Nullable Origin founder) {
 
-    public static final RestoreMark NONE = new RestoreMark(0, null, 0);
+    public static final RestoreMark NONE = new RestoreMark(0, null);
     public static final String FILE = "restore-mark";
 
-    private static final Pattern LINE = Pattern.compile("(\\d{1,15}) (\\d{1,15})(?: (\\S+) (\\d+))?\\r?\\n");
+    /// Only release 0.7 and earlier ones use the second number.
+    private static final Pattern LINE = Pattern.compile("(\\d{1,15}) \\d{1,15}(?: (\\S+) (\\d+))?\\r?\\n");
     private static final int MAX_BYTES = 128;
 
-    /// The name of a restore. It is also a cluster name that the original cannot have.
+    /// The name of a restore, which is also a valid cluster name.
     public static String name(long millis) {
         return "restored-" + HexFormat.of().toHexDigits(millis, 12);
     }
@@ -62,12 +61,11 @@ public record RestoreMark(long millis, @Nullable Origin founder, long joinedMill
         }
         return new RestoreMark(
                 Long.parseLong(line.group(1)),
-                line.group(3) == null ? null : new Origin(line.group(3), Integer.parseInt(line.group(4))),
-                Long.parseLong(line.group(2)));
+                line.group(2) == null ? null : new Origin(line.group(2), Integer.parseInt(line.group(3))));
     }
 
     public void write(Path directory) throws IOException {
-        String line = millis + " " + joinedMillis + (founder == null ? "" : " " + founder.name() + " " + founder.tag());
+        String line = millis + " 0" + (founder == null ? "" : " " + founder.name() + " " + founder.tag());
         Disk.of(directory).replace(FILE, (line + "\n").getBytes(ISO_8859_1));
     }
 }

@@ -144,6 +144,15 @@ class RestoreDrillTest extends BackupNodes {
     }
 
     @Test
+    void theOriginalStaysHealthyWhileARehearsalCallsIt() throws IOException {
+        Rumor drill = startRefused("n1", "restored", original);
+
+        assertThat(original.doctor().findings()).noneMatch(each -> each.kind().equals("restore"));
+        assertThat(original.status().health().outOfContact()).isEmpty();
+        assertThat(drill.status().health().outOfContact()).isEmpty();
+    }
+
+    @Test
     void aRestoredClusterIgnoresADeadSeed() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String dead = "127.0.0.1:" + silent.getLocalPort();

@@ -254,7 +254,7 @@ class RestoredClusterTest extends BackupNodes {
     }
 
     @Test
-    void anOldHostThatReturnsIsMergedLikeAfterAPartition() throws IOException {
+    void anOldHostIsMergedLikeAfterAPartitionIfTheOperatorAsks() throws IOException {
         Path file;
         try (Rumor lost = start("n1", "lost");
                 Rumor old = start("n2", "old", "seeds", TestNodes.address(lost))) {
@@ -265,11 +265,12 @@ class RestoredClusterTest extends BackupNodes {
             set(old, "both", "old");
             old.delete("deleted-there").join();
         }
-        Rumor restored = startRestored(file, "n1");
+        String name = restore(file, "n1").cluster();
+        Rumor restored = start("n1", "restored");
         restored.delete("deleted-here").join();
         set(restored, "both", "new");
 
-        Rumor returned = start("n2", "old", "seeds", TestNodes.address(restored));
+        Rumor returned = start("n2", "old", "seeds", TestNodes.address(restored), "merge-restored", name);
         awaitCluster(restored, returned);
         for (Rumor each : List.of(restored, returned)) {
             await().untilAsserted(() -> assertThat(each.list(""))

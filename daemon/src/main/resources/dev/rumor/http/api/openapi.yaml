@@ -2864,9 +2864,9 @@ components:
               kind:
                 type: string
                 description: >-
-                  absent, flapping, lagging, broken_link, disk, clock, capacity, version, duplicate, certificate,
-                  secret_file, file, watcher, late_write, deletions, access, consumer or unknown. Later releases can
-                  add kinds.
+                  absent, flapping, lagging, broken_link, disk, clock, capacity, version, duplicate, restore,
+                  certificate, secret_file, file, watcher, late_write, deletions, access, consumer or unknown. Later
+                  releases can add kinds.
               member: { $ref: "#/components/schemas/Name" }
               message: { type: string }
               remedy: { type: string }

@@ -87,13 +87,17 @@ class NamesAndAddressesIT {
     }
 
     @Test
-    void aRenamedHostSaysWhereItsDataIs() throws IOException {
+    void aRenamedHostKeepsItsNameAndItsKeys() throws IOException {
         Host host = hosts.add("before", "");
         Program before = host.daemon("");
-        before.stop();
-        assertThat(log(before)).doesNotContain("renamed");
+        output(host.rumor("set colour blue"));
         output(host.shell("hostname after"));
-        awaitLog(host.daemon(""), "new, empty data directory", "start it with --name before");
+        Program second = host.rumor("daemon");
+        assertThat(second.exitCode()).isEqualTo(1);
+        assertThat(log(second)).contains("default/before is in use");
+        before.stop();
+        assertThat(host.daemon("").outputLines().getFirst()).startsWith("rumor before ready");
+        assertThat(output(host.rumor("get colour"))).containsExactly("blue");
     }
 
     @Test

@@ -23,7 +23,7 @@ final class Fleet implements AutoCloseable {
 
     private Machine spare;
     private int restores;
-    private String cluster = "production";
+    private String dataDir = "production";
 
     Fleet(Terminal terminal, List<String> names) throws IOException {
         this.terminal = terminal;
@@ -66,7 +66,7 @@ final class Fleet implements AutoCloseable {
         closeSpare();
         machines.forEach(Machine::repairFiles);
         machines.forEach(Machine::killDaemon);
-        cluster = "restored" + ++restores;
+        dataDir = "restored" + ++restores;
         restoreDirectory(backup, first);
         startDaemons(seeds() + ",127.0.0.1:" + deadSeed.getLocalPort());
     }
@@ -76,17 +76,17 @@ final class Fleet implements AutoCloseable {
         closeSpare();
         spare = new Machine(terminal, SPARE + ++restores, credentials);
         restoreDirectory(backup, spare);
-        spare.start(cluster, seeds());
+        spare.start(dataDir, seeds());
         spare.awaitReady();
         return spare;
     }
 
     private void restoreDirectory(String backup, Machine machine) {
-        terminal.runLocally("restore %s --data-dir=%s/%s --name=%s".formatted(backup, machine, cluster, machine));
+        terminal.runLocally("restore %s --data-dir=%s/%s --name=%s".formatted(backup, machine, dataDir, machine));
     }
 
     private void startDaemons(String seeds) {
-        machines.forEach(machine -> machine.start(cluster, seeds));
+        machines.forEach(machine -> machine.start(dataDir, seeds));
         machines.forEach(Machine::awaitReady);
     }
 

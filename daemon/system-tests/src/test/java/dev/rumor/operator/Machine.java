@@ -96,9 +96,8 @@ final class Machine implements AutoCloseable {
         return keptFiles;
     }
 
-    /// The data directory has the name of the cluster.
-    void start(String cluster, String seeds) {
-        options = new String[] {"--cluster", cluster, "--data-dir", cluster, "--seeds", seeds};
+    void start(String dataDir, String seeds) {
+        options = new String[] {"--cluster", "production", "--data-dir", dataDir, "--seeds", seeds};
         host.start(terminal.release(), options);
         editedSinceStart = false;
     }

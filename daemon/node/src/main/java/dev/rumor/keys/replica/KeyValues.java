@@ -126,6 +126,7 @@ public final class KeyValues implements KeyHealth {
     private RuleSet rules = RuleSet.EMPTY;
     private String closeReason = "";
     private boolean isRefused;
+    private final RestoreRefusals restoreRefusals = new RestoreRefusals(System::nanoTime);
 
     /// Loads the saved map, so this can take some seconds. Do not call it on the event loop.
     ///
@@ -235,6 +236,7 @@ public final class KeyValues implements KeyHealth {
     @Override
     public Optional<Duration> outOfContact() {
         long since = readiness.outOfContactSince();
+        since = since == 0 ? restoreRefusals.replacedSince() : since; // other old hosts are no contact
         return since == 0
                 ? Optional.empty()
                 : Optional.of(Duration.ofMillis(Math.max(0, System.currentTimeMillis() - since)));
@@ -253,6 +255,10 @@ public final class KeyValues implements KeyHealth {
     /// The number of keys that were set or deleted through this node. Any thread can call this method.
     public long writeCount() {
         return writer.writeCount();
+    }
+
+    public RestoreRefusals restoreRefusals() {
+        return restoreRefusals;
     }
 
     public DeletionWarnings deletionWarnings() {

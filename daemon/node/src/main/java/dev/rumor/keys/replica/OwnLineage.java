@@ -1,7 +1,7 @@
 package dev.rumor.keys.replica;
 
 import dev.rumor.host.feature.HostedLineage;
-import dev.rumor.protocol.cluster.Member;
+import dev.rumor.keys.replica.RestoreRefusals.Kind;
 import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.storage.DataDirectory;
@@ -26,6 +26,7 @@ public final class OwnLineage implements HostedLineage {
     private RestoreMark mark;
     private RestoreMark saved;
     private boolean hasChosen;
+    private boolean hadKeys;
 
     /// Reads a file, so do not call it on the event loop.
     ///
@@ -41,26 +42,29 @@ public final class OwnLineage implements HostedLineage {
 
     public void start(KnownMembers known) {
         if (mark.millis() == 0 && keys.contact().isRestored()) { // by release 0.4
-            mark = new RestoreMark(System.currentTimeMillis(), null, 0);
+            mark = new RestoreMark(System.currentTimeMillis(), null);
             save();
         }
-        hasChosen = mark.millis() > 0 || !known.isAlone();
+        hasChosen = mark.millis() > 0 || knowsOthers(known);
+        hadKeys = keys.map().latestTimestamp() > 0;
+    }
+
+    /// The last member of a cluster is alone, but it is no new node.
+    private static boolean knowsOthers(KnownMembers known) {
+        return !known.isAlone()
+                || known.removals().stream()
+                        .anyMatch(each ->
+                                !each.origin().name().equals(known.self().name()));
     }
 
     @Override
     public Lineage current(KnownMembers known) {
-        boolean isFree = isEmpty() || !hasChosen && known.isAlone();
-        return new Lineage(mark.millis(), founder(known), isFree ? 0 : joinedMillis(known), isEmpty(), mergedRestore);
+        boolean isFree = isEmpty() || !hasChosen && !knowsOthers(known);
+        return new Lineage(mark.millis(), founder(known), isFree, isEmpty(), mergedRestore);
     }
 
     private boolean isEmpty() {
         return !hasChosen && (keys.contact().isWaiting() || keys.map().latestTimestamp() == 0);
-    }
-
-    private long joinedMillis(KnownMembers known) {
-        long ofEntry =
-                known.named(known.self().name()).map(Member::joinedMillis).orElseGet(System::currentTimeMillis);
-        return Math.max(1, Math.max(ofEntry, mark.joinedMillis()));
     }
 
     private @Nullable Origin founder(KnownMembers known) {
@@ -73,31 +77,40 @@ public final class OwnLineage implements HostedLineage {
     }
 
     @Override
-    public boolean linked(KnownMembers known, @Nullable Lineage peer) {
+    public boolean hadKeys() {
+        return hadKeys;
+    }
+
+    @Override
+    public boolean isWriter(Origin origin) {
+        return keys.map().applied(origin) > 0 || keys.map().timestamp(origin) > 0;
+    }
+
+    @Override
+    public boolean linked(KnownMembers known, String name, Lineage peer) {
         boolean wasFree = current(known).isFree();
-        if (peer == null || !peer.isEmpty()) {
-            choose();
+        hasChosen |= !peer.isEmpty();
+        keys.restoreRefusals().remove(name);
+        if (peer.restoredMillis() > mark.millis()) {
+            mark = new RestoreMark(peer.restoredMillis(), peer.founder());
+            keys.restoreRefusals().clear();
         }
-        mark = peer != null && peer.restoredMillis() > mark.millis()
-                ? new RestoreMark(peer.restoredMillis(), peer.founder(), mark.joinedMillis())
-                : new RestoreMark(mark.millis(), founder(known), mark.joinedMillis());
-        noticed(peer);
+        mark = new RestoreMark(mark.millis(), founder(known));
+        if (!mark.equals(saved)) {
+            save();
+        }
         return wasFree && hasChosen;
     }
 
-    private void choose() {
-        if (isEmpty()) {
-            mark = new RestoreMark(0, null, System.currentTimeMillis());
-        }
-        hasChosen = true;
+    @Override
+    public void refused(String name, Lineage peer, boolean wasSought, String reason) {
+        Kind ofOldSide = wasSought ? Kind.REPLACED : Kind.RESTORED_PEER;
+        keys.restoreRefusals().add(name, mark.millis() > peer.restoredMillis() ? Kind.OLD_PEER : ofOldSide, reason);
     }
 
-    /// A node needs the file only when it has learnt of a restore.
     @Override
-    public void noticed(@Nullable Lineage peer) {
-        if ((mark.millis() > 0 || peer != null && peer.restoredMillis() > 0) && !mark.equals(saved)) {
-            save();
-        }
+    public boolean isReplaced() {
+        return keys.restoreRefusals().replacedSince() > 0;
     }
 
     /// Blocks the event loop, once for each restore, because the file must be durable before the keys of that cluster.

@@ -41,8 +41,11 @@ public final class PeerConnection {
     /// The member that the peer has named in its last frame of the handshake, or null.
     Origin expectedByPeer;
 
-    /// What the peer has stated in its last frame of the handshake, or null. See [RestoreCheck].
-    Lineage lineage;
+    /// What the peer has stated in its last frame of the handshake. See [RestoreCheck].
+    Lineage lineage = Lineage.ORIGINAL;
+
+    /// Whether this node has found its cluster during the handshake, so that the peer may still take it for empty.
+    boolean precedesChoice;
 
     /// Whether the peer has requested an [AddressProbe].
     boolean isProbed;

@@ -9,6 +9,7 @@ import dev.rumor.tcp.channel.AuthenticationHandler;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.peers.HandshakeFields;
+import dev.rumor.wire.peers.Lineage;
 import dev.rumor.wire.peers.PeerCodec;
 import dev.rumor.wire.records.Format1Stream;
 import dev.rumor.wire.records.RecordCodec;
@@ -17,6 +18,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
+import java.util.Objects;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 
@@ -61,7 +63,7 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             if (!connection.isAccepted()) {
                 HandshakeFields fields = HandshakeFields.decode(frame.nioBuffer());
                 connection.expectedByPeer = fields.expected();
-                connection.lineage = fields.lineage();
+                connection.lineage = Objects.requireNonNullElse(fields.lineage(), Lineage.ORIGINAL);
             }
             events.received(connection, message, Framing.LENGTH_BYTES + frame.readableBytes());
             // The time limit schedules a resume. During the handshake, this would end the pause below too early.

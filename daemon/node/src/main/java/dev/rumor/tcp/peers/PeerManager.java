@@ -3,6 +3,7 @@ package dev.rumor.tcp.peers;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.PeriodicChecks;
+import dev.rumor.host.feature.HostedLineage;
 import dev.rumor.net.Loops;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.net.Sockets;
@@ -29,7 +30,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -175,12 +175,15 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         }
     }
 
-    /// The other connections of a free node have passed the [RestoreCheck] only because it was free.
+    /// The other connections of a free node have passed the [RestoreCheck] only because it was free. A new peer must
+    /// not receive the records of this cluster while it counts as free, because it could take them to another one.
     private void followLineage(PeerConnection connection, KnownMembers known) {
-        if (!connection.isClosing() && host.lineage().linked(known, connection.lineage)) {
-            long chosen = RestoreCheck.restoredMillis(connection.lineage);
+        boolean wasSearching = host.lineage().isSearching();
+        if (!connection.isClosing() && host.lineage().linked(known, connection.member(), connection.lineage)) {
             for (PeerConnection other : connections.all()) {
-                if (RestoreCheck.restoredMillis(other.lineage) != chosen) {
+                other.precedesChoice = wasSearching;
+                if (other.lineage.restoredMillis() != connection.lineage.restoredMillis()
+                        || wasSearching && other.lineage.isEmpty()) {
                     close(other, "this node has joined the cluster of " + connection.member());
                 }
             }
@@ -281,8 +284,8 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         }
         if (!connection.isAccepted()) {
             channels.dataReceived(connection.channel);
-            if (!admit(connection, message)
-                    || !admitLineage(connection, message)
+            if (!admitLineage(connection, message)
+                    || !admit(connection, message)
                     || !admitVisitor(connection, message)) {
                 return;
             }
@@ -360,40 +363,71 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         close(connection, why);
     }
 
-    private Optional<RestoreCheck> restoreCheck() {
-        return host.knownMembers()
-                .map(known -> new RestoreCheck(options.cluster(), host.lineage().current(known), known::contains));
-    }
-
     public HandshakeFields handshakeFields(PeerConnection connection) {
         return new HandshakeFields(
-                connection.expected, restoreCheck().map(RestoreCheck::own).orElse(null));
+                connection.expected,
+                host.knownMembers().map(host.lineage()::current).orElse(null));
     }
 
     /// Applies the [RestoreCheck] to a message of the handshake. Returns false if it has closed the connection.
     private boolean admitLineage(PeerConnection connection, Message message) {
-        host.lineage().noticed(connection.lineage);
+        KnownMembers known = host.knownMembers().orElse(null);
+        if (known == null) {
+            return true;
+        }
+        var check = new RestoreCheck(host.lineage().current(known), known::contains, host.lineage()::isWriter);
+        // The core refuses another cluster name with a better reason.
         switch (message) {
-            case Message.Hello hello -> checkLineage(connection, hello.cluster(), hello.origin());
-            case Message.DirectoryQuery query -> checkLineage(connection, query.cluster(), query.origin());
+            case Message.Hello hello
+            when hello.cluster().equals(options.cluster()) -> checkLineage(connection, hello.origin(), check);
+            case Message.DirectoryQuery query
+            when query.cluster().equals(options.cluster()) -> checkLineage(connection, query.origin(), check);
+            case Message.Refusal refusal
+            when refusal.text().contains(RestoreCheck.OPTION) -> noteRefusal(connection, refusal.name(), check);
             default -> {}
         }
         return !connection.isClosing();
     }
 
-    /// The core refuses another cluster name with a better reason.
-    private void checkLineage(PeerConnection connection, String cluster, Origin origin) {
-        var peer = new RestoreCheck.Peer(origin, connection.lineage, connection.target == null, connection.expected);
-        RestoreCheck check = restoreCheck().orElse(null);
-        if (check == null || !cluster.equals(options.cluster()) || check.allows(peer)) {
-            return;
+    private void checkLineage(PeerConnection connection, Origin peer, RestoreCheck check) {
+        HostedLineage own = host.lineage();
+        // A rehearsal calls the seeds of its original. If one has lost its disk, its members need time to call it.
+        boolean isUndecided =
+                own.isSearching() || check.own().isEmpty() && System.nanoTime() - startNanos < JOIN_TIME.toNanos();
+        boolean mayJoin = connection.target != null
+                || (connection.expectedByPeer != null
+                        ? !own.hadKeys()
+                        : check.own().isEmpty() && !isUndecided);
+        if (connection.precedesChoice && connection.lineage.isEmpty()) {
+            close(connection, "this node has joined a cluster during the handshake");
+        } else if (!check.allows(peer, connection.lineage, mayJoin)) {
+            if (isUndecided) {
+                close(connection, "this node does not know its cluster yet");
+            } else {
+                refuseLineage(connection, noteRefusal(connection, peer.name(), check));
+            }
+        } else if (connection.lineage.isFree()
+                && own.isReplaced()
+                && !check.own().isFree()) {
+            refuseLineage(
+                    connection,
+                    "'" + options.name()
+                            + "' is an old host of a restored cluster, and takes no new members;"
+                            + " run 'rumor doctor' there");
         }
-        if (host.lineage().isSearching()) {
-            close(connection, "this node does not know its cluster yet");
-            return;
-        }
-        String why = check.explain(options.name(), origin.name(), connection.lineage);
+    }
+
+    private String noteRefusal(PeerConnection connection, String name, RestoreCheck check) {
+        String why = check.explain(options.name(), name, connection.lineage);
+        boolean wasSought = connection.target != null
+                && (connection.expected == null || connection.expected.name().equals(name));
+        host.lineage().refused(name, connection.lineage, wasSought, why);
+        return why;
+    }
+
+    private void refuseLineage(PeerConnection connection, String why) {
         warnings.log("refused a connection: " + why);
+        connection.expected = connection.expectedByPeer; // otherwise the caller would log only that a stranger answers
         refuseCluster(connection, why);
     }
 

@@ -33,7 +33,7 @@ public record HandshakeFields(
         if (lineage != null) {
             frame.getLineageBuilder()
                     .setRestoredMs(lineage.restoredMillis())
-                    .setJoinedMs(lineage.joinedMillis())
+                    .setJoinedMs(lineage.isFree() ? 0 : FieldChecks.MAX_MILLIS)
                     .setEmpty(lineage.isEmpty())
                     .setMergedRestore(lineage.mergedRestore());
             if (lineage.founder() != null) {
@@ -66,7 +66,7 @@ public record HandshakeFields(
         return new Lineage(
                 checkRange("a time", lineage.getRestoredMs(), 0, FieldChecks.MAX_MILLIS),
                 lineage.getRestoredMs() == 0 ? null : decode(lineage.getFounder()),
-                checkRange("a time", lineage.getJoinedMs(), 0, FieldChecks.MAX_MILLIS),
+                checkRange("a time", lineage.getJoinedMs(), 0, FieldChecks.MAX_MILLIS) == 0,
                 lineage.getEmpty(),
                 lineage.getMergedRestore());
     }

@@ -5,17 +5,12 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Says in a handshake where the keys of a node come from. `peer.proto` describes the fields.
+///
+/// @param isFree whether the node can still choose its cluster
 @NullMarked
 public record Lineage(
-        long restoredMillis, @Nullable Origin founder, long joinedMillis, boolean isEmpty, String mergedRestore) {
+        long restoredMillis, @Nullable Origin founder, boolean isFree, boolean isEmpty, String mergedRestore) {
 
-    /// Whether the node can still choose its cluster.
-    public boolean isFree() {
-        return joinedMillis == 0;
-    }
-
-    /// Whether the node was a member of a cluster when that of the other node was restored.
-    public boolean joinedBefore(Lineage restored) {
-        return !isFree() && joinedMillis < restored.restoredMillis;
-    }
+    /// Stands for a peer that states none.
+    public static final Lineage ORIGINAL = new Lineage(0, null, false, false, "");
 }

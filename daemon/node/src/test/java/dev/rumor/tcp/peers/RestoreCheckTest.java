@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.storage.RestoreMark;
 import dev.rumor.wire.peers.Lineage;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,64 +15,47 @@ class RestoreCheckTest {
 
     private static Lineage lineage(String kind) {
         return switch (kind) {
-            case "restored" -> new Lineage(RESTORED, FOUNDER, 150, false, "");
-            case "merged" -> new Lineage(RESTORED, FOUNDER, 50, false, "");
-            case "old" -> new Lineage(0, null, 50, false, "");
-            case "late" -> new Lineage(0, null, 150, false, "");
-            case "free" -> new Lineage(0, null, 0, true, "");
-            case "consenting" -> new Lineage(0, null, 150, false, RestoreMark.name(RESTORED));
-            case "earlier" -> new Lineage(10, new Origin("former", 1), 50, false, RestoreMark.name(10));
-            default -> null;
+            case "restored" -> new Lineage(RESTORED, FOUNDER, false, false, "");
+            case "free" -> new Lineage(0, null, true, true, "");
+            case "consenting" -> new Lineage(0, null, false, false, RestoreMark.name(RESTORED));
+            // Both have kept the setting of a merge with the original. The clock of the second restore was behind.
+            case "first" -> new Lineage(200, new Origin("former", 1), false, false, RestoreMark.name(200));
+            case "second" -> new Lineage(RESTORED, FOUNDER, false, false, RestoreMark.name(200));
+            case "merging" -> new Lineage(RESTORED, FOUNDER, false, false, RestoreMark.name(200 ^ RESTORED));
+            default -> Lineage.ORIGINAL;
         };
-    }
-
-    /// Release 0.4 has no such check.
-    private static boolean allows(String own, String peer, boolean isCaller, String expected, String known) {
-        Origin member = expected.equals("seed") ? null : new Origin(expected, 1);
-        return lineage(own) == null
-                || new RestoreCheck("default", lineage(own), origin -> known.contains(origin.name()))
-                        .allows(new RestoreCheck.Peer(new Origin("peer", 1), lineage(peer), isCaller, member));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # caller   | called     | as   | known             | linked
-        restored   | restored   | seed | -                 | true
-        late       | old        | seed | -                 | true
-        restored   | old        | seed | -                 | false
-        restored   | free       | seed | -                 | false
-        restored   | earlier    | seed | -                 | false
-        restored   | 0.4        | seed | -                 | false
-        late       | restored   | seed | -                 | false
-        free       | restored   | seed | -                 | true
-        restored   | free       | lost | -                 | true
-        restored   | consenting | seed | -                 | true
-        consenting | restored   | seed | -                 | true
-        # An old host returns.
-        old        | restored   | seed | -                 | true
-        old        | restored   | lost | -                 | true
-        earlier    | restored   | seed | -                 | true
-        0.4        | restored   | seed | -                 | true
+        # node     | peer       | knows        | writers | may join | allowed
+        restored   | restored   | -            | -       | false    | true
+        old        | old        | -            | -       | false    | true
+        # Each side refuses, so it does not matter who has dialled, or which release the peer runs.
+        restored   | old        | -            | -       | true     | false
+        old        | restored   | -            | -       | true     | false
+        first      | second     | -            | -       | true     | false
+        second     | first      | -            | -       | true     | false
+        # A new node joins, but not the lone node whose backup it is.
+        restored   | free       | -            | -       | false    | true
+        restored   | free       | -            | peer    | false    | false
+        free       | restored   | -            | -       | true     | true
+        free       | restored   | -            | -       | false    | false
+        # The operator asks for a merge on either side.
+        restored   | consenting | -            | peer    | false    | true
+        consenting | restored   | -            | -       | false    | true
+        first      | merging    | -            | -       | false    | true
+        merging    | first      | -            | -       | false    | true
         # The sides have merged.
-        restored   | late       | self | self peer founder | true
-        restored   | 0.4        | seed | peer              | true
-        late       | merged     | self | self peer         | true
+        restored   | old        | peer         | peer    | false    | true
+        old        | restored   | founder      | -       | false    | true
         # Two new nodes have met before they have joined different sides.
-        restored   | late       | self | self peer         | false
-        late       | restored   | self | self peer         | false
-        old        | restored   | self | self peer         | false
-        0.4        | restored   | self | self              | false
+        old        | restored   | peer         | -       | true     | false
         """)
-    void bothEndsDecideTogether(String caller, String called, String expected, String known, boolean isLinked) {
-        assertThat(allows(called, caller, true, expected, known) && allows(caller, called, false, expected, known))
-                .isEqualTo(isLinked);
-    }
+    void decides(String own, String peer, String known, String writers, boolean mayJoin, boolean isAllowed) {
+        var check =
+                new RestoreCheck(lineage(own), each -> known.equals(each.name()), each -> writers.equals(each.name()));
 
-    @Test
-    void theProposedClusterNameReplacesTheCheck() {
-
-        RestoreCheck renamed = new RestoreCheck(RestoreMark.name(RESTORED), lineage("restored"), _ -> false);
-        assertThat(renamed.allows(new RestoreCheck.Peer(FOUNDER, lineage("late"), true, null)))
-                .isTrue();
+        assertThat(check.allows(new Origin("peer", 1), lineage(peer), mayJoin)).isEqualTo(isAllowed);
     }
 }
