@@ -46,7 +46,8 @@ public record KeyChange(
         return new KeyChange(key, value, ttl, whileUp, expected, newFlags);
     }
 
-    /// Writes the key only if its current value has this id.
+    /// Writes the key only if its current value has this id. At a node that cannot reach a majority of the members,
+    /// each condition fails with [ErrorCode#NOT_READY].
     public KeyChange ifMatch(RecordId id) {
         Arguments.required(id, "id");
         return new KeyChange(key, value, ttl, whileUp, Optional.of(id.toString()), flags);

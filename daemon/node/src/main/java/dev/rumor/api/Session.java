@@ -40,6 +40,10 @@ public interface Session {
     /// Completes when the node has the keys of its cluster, and fails like [#get] if that takes too long.
     CompletableFuture<Boolean> ready();
 
+    /// Like [#ready], but the node must also reach a majority, and have caught up with it. [#write] demands this for
+    /// its conditions, so only a front end that checks conditions itself needs this method.
+    CompletableFuture<Boolean> current();
+
     /// Whether [#ready] is complete.
     boolean isReady();
 

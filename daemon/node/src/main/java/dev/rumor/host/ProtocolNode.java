@@ -71,6 +71,14 @@ public class ProtocolNode {
         return node.catchUpTarget();
     }
 
+    public boolean isInTree() {
+        return node.isInTree();
+    }
+
+    public boolean reachesMajority() {
+        return node.reachesMajority();
+    }
+
     public Map<Origin, Long> fetchTargets() {
         return node.fetchTargets();
     }

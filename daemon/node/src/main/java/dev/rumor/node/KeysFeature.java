@@ -7,6 +7,7 @@ import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.host.feature.HostedKeys;
 import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.keys.replica.KeyValues;
+import dev.rumor.keys.replica.MajorityContact;
 import dev.rumor.keys.replica.OwnLineage;
 import dev.rumor.keys.replica.RolloutAccess;
 import dev.rumor.protocol.Effect;
@@ -19,12 +20,42 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Connects the keys to the host.
 @NullMarked
-record KeysFeature(FeatureHost host, KeyValues keys, OwnLineage lineage) implements NodeFeature, HostedKeys {
+record KeysFeature(FeatureHost host, KeyValues keys, OwnLineage lineage, MajorityContact majority)
+        implements NodeFeature, HostedKeys {
+
+    KeysFeature(FeatureHost host, KeyValues keys, OwnLineage lineage) {
+        this(
+                host,
+                keys,
+                lineage,
+                new MajorityContact(
+                        () -> host.node().reachesMajority()
+                                && keys.outOfContact().isEmpty(),
+                        () -> host.node().status().members().size() == 1,
+                        () -> knownRecords(host),
+                        origin -> keys.map().applied(origin),
+                        task -> host.loop().schedule(task, roundMillis(host), TimeUnit.MILLISECONDS)));
+    }
+
+    /// In a mesh, an offer can pass a member in between. In a tree, a returning member must first find a parent.
+    private static long roundMillis(FeatureHost host) {
+        return host.node().isInTree() ? 3_000 : 500;
+    }
+
+    private static Map<Origin, Long> knownRecords(FeatureHost host) {
+        Map<Origin, Long> numbers = new HashMap<>(host.node().fetchTargets());
+        host.node().status().members().stream()
+                .map(each -> each.member().origin())
+                .forEach(origin ->
+                        numbers.merge(origin, host.subscriptions().logs().last(origin), Math::max));
+        return numbers;
+    }
 
     @Override
     public void start() {
@@ -59,6 +90,7 @@ record KeysFeature(FeatureHost host, KeyValues keys, OwnLineage lineage) impleme
     @Override
     public void eventHandled(Event event, List<Effect> effects) {
         keys.owned().eventHandled(event, effects, host.node().membersVersion());
+        majority.update();
     }
 
     @Override

@@ -127,6 +127,7 @@ final class NodeAssembly {
                 host.requests(),
                 host.subscriptions(),
                 keys,
+                keysFeature.majority(),
                 services,
                 rollouts,
                 consumers,

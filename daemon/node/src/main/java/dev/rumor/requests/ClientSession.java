@@ -116,6 +116,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
+    public CompletableFuture<Boolean> current() {
+        return query(keys::current);
+    }
+
+    @Override
     public boolean isReady() {
         return parts.keys().isReadable(Map.of());
     }
@@ -172,7 +177,8 @@ sealed class ClientSession implements Session permits ApplicationSession {
                 note,
                 wait,
                 answer,
-                write -> new SchemaRequests(this).whenValid(changes, note, answer, write)));
+                write -> keys.whenCheckable(
+                        changes, answer, () -> new SchemaRequests(this).whenValid(changes, note, answer, write))));
     }
 
     @Override

@@ -37,6 +37,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -393,7 +394,32 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         return Authorship.of(isVerified() ? client.rights().name() : "", note);
     }
 
-    /// Ignores the rules for values, which never block a revert or an undo.
+    /// Runs on the event loop. A condition of a client that holds for outdated keys would replace a newer value.
+    void whenCheckable(List<KeyChange> changes, Answer<?> answer, Runnable action) {
+        if (changes.stream().anyMatch(each -> each.expected().isPresent())) {
+            whenCurrent(System.nanoTime(), answer, action);
+        } else {
+            action.run();
+        }
+    }
+
+    void current(Answer<Boolean> answer) {
+        onLoopWhenReadable(answer, () -> whenCurrent(System.nanoTime(), answer, () -> answer.succeeded(true)));
+    }
+
+    private void whenCurrent(long beganNanos, Answer<?> answer, Runnable action) {
+        if (parts.majority().isCurrent()) {
+            whenWritable(answer, action); // a member that was removed meanwhile first copies the keys
+        } else if (parts.majority().isCutOffFor(MAX_CLUSTER_WAIT)
+                || System.nanoTime() - beganNanos >= MAX_CLUSTER_WAIT.toNanos()) {
+            throw parts.majority().refusal();
+        } else {
+            CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS)
+                    .execute(() -> answer.runOnLoop(() -> whenCurrent(beganNanos, answer, action)));
+        }
+    }
+
+    /// Ignores the rules for values and the majority, which never block a revert or an undo.
     void write(List<KeyChange> changes, boolean isRevert, WriteNote note, Wait wait, Answer<Written> answer) {
         write(changes, isRevert, note, wait, answer, Runnable::run);
     }

@@ -15,6 +15,7 @@ import dev.rumor.host.records.RequestHandler;
 import dev.rumor.host.records.Subscriptions;
 import dev.rumor.jobs.JobsFeature;
 import dev.rumor.keys.replica.KeyValues;
+import dev.rumor.keys.replica.MajorityContact;
 import dev.rumor.restarts.RestartsFeature;
 import dev.rumor.rollouts.LocalRollouts;
 import dev.rumor.security.NodeSecurity;
@@ -26,6 +27,7 @@ import org.slf4j.Logger;
 
 /// The parts of a running node that all its sessions share.
 ///
+/// @param majority belongs to the event loop
 /// @param consumers belongs to the event loop
 /// @param doctor belongs to the event loop, unless a method says otherwise
 /// @param access empty without security; belongs to the event loop
@@ -36,6 +38,7 @@ public record NodeRequests(
         RequestHandler handler,
         Subscriptions subscriptions,
         KeyValues keys,
+        MajorityContact majority,
         ServiceEngine services,
         LocalRollouts rollouts,
         ConsumersFeature consumers,

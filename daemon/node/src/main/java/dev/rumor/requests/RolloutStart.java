@@ -69,9 +69,13 @@ final class RolloutStart {
         }
         Rights rights = rights();
         check(change -> rights.changeDenial(change.key(), change.expected().isPresent()));
-        requests.whenReady(
+        whenReady(
                 answer,
                 () -> prepare(plan.changes(), null, answer, request -> submit(request, answer, answer::succeeded)));
+    }
+
+    private void whenReady(Answer<?> answer, Runnable action) {
+        requests.whenReady(answer, () -> requests.session().keys.whenCheckable(plan.changes(), answer, action));
     }
 
     void deploy(boolean isDryRun, Answer<DeployResult> answer) {
@@ -79,7 +83,7 @@ final class RolloutStart {
                 isDryRun ? key -> rights().denial(Rights.Action.GET, key) : rights()::deployDenial;
         check(change -> denial.apply(change.key()));
         plan.prune().ifPresent(prune -> Checks.allow(denial.apply(prune.prefix())));
-        requests.whenReady(answer, () -> {
+        whenReady(answer, () -> {
             requests.requireContact("a deployment");
             if (isDryRun) {
                 compare(true, answer);

@@ -78,7 +78,7 @@ public final class KvEndpoint {
         if (request.has("recurse") && request.has("cas")) {
             throw HttpError.invalid("the parameters 'recurse' and 'cas' exclude each other");
         } else if (request.has("recurse")) {
-            return inTurn(otherWrites, request.session(), () -> deleteTree(request));
+            return inTurn(otherWrites, request.session().ready(), () -> deleteTree(request));
         }
         return request.has("cas")
                 ? compareAndSet(request, "delete-cas")
@@ -134,7 +134,7 @@ public final class KvEndpoint {
         }
         return inTurn(
                 isConditional ? conditionalWrites : otherWrites,
-                request.session(),
+                isConditional ? request.session().current() : request.session().ready(),
                 () -> commit(request, operations, encoder));
     }
 
@@ -175,8 +175,8 @@ public final class KvEndpoint {
     }
 
     /// The task does not start if the client disconnects before its turn.
-    private static ApiResponse inTurn(Semaphore turns, Session session, Callable<ApiResponse> task) {
-        return ApiResponse.after(session.ready(), ready -> {
+    private static ApiResponse inTurn(Semaphore turns, CompletableFuture<Boolean> ready, Callable<ApiResponse> task) {
+        return ApiResponse.after(ready, _ -> {
             CompletableFuture<ApiResponse> result = new CompletableFuture<>();
             Thread thread = Thread.ofVirtual().name("rumor-consul-write").start(() -> run(turns, task, result));
             result.whenComplete((response, failure) -> {

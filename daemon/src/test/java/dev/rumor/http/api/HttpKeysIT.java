@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import static dev.rumor.TestCommands.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -221,6 +222,7 @@ class HttpKeysIT {
         }
         await().until(() -> pendingReceipts(node) == 0);
         assertThat(http.get(node, "/v1/keys/a").body()).isEqualTo("1");
+        cli(node, "evict", "n2"); // a condition needs a majority
         assertThat(send(node, "PUT", "If-Match", etag(http.get(node, "/v1/keys/a")))
                         .statusCode())
                 .isEqualTo(200);

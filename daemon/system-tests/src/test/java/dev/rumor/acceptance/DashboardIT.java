@@ -182,6 +182,18 @@ class DashboardIT {
     }
 
     @Test
+    void aNodeWithoutAMajoritySavesEditsAndStillNoticesAnotherWrite() throws Exception {
+        Browser browser = Browser.required();
+        DaemonNode server = start("n1", Map.of("http", "127.0.0.1:0"));
+        DaemonNode other = start("n2", Map.of("seeds", server.rumor().address().toString()));
+        await().until(() -> TestNodes.seesCompleteCluster(server.rumor(), 2));
+        other.close();
+        await().until(() -> server.rumor().status().health().outOfContact().isPresent());
+
+        browser.check("no-majority.mjs", url(server));
+    }
+
+    @Test
     void aSickMemberIsNamedWithItsCause() throws Exception {
         Browser browser = Browser.required();
         DaemonNode server = start("n1", Map.of("http", "127.0.0.1:0", "ignore-capacity-of", "n2"));

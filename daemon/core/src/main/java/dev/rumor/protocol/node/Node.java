@@ -637,6 +637,11 @@ public final class Node implements Links.Listener, Routing.Listener {
         return antiEntropy.catchUpTarget();
     }
 
+    /// See [Presence#reachesMajority].
+    public boolean reachesMajority() {
+        return presence.reachesMajority();
+    }
+
     /// See [Fetcher#targets].
     public Map<Origin, Long> fetchTargets() {
         return fetcher.targets();

@@ -251,7 +251,7 @@ public final class Presence implements Timed {
     }
 
     /// Whether this node and the members that it can reach are more than half of the cluster.
-    private boolean reachesMajority() {
+    public boolean reachesMajority() {
         return 2 * liveness.unreachable().size() < membership.all().size();
     }
 

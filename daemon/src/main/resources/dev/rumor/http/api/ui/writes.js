@@ -16,19 +16,34 @@ function attributes({ base, ttl, keepsLifetime }) {
   return { ttl: ttl.trim() || rest, while_up: kept?.while_up, flags: base?.flags };
 }
 
+async function requireBase({ key, base }) {
+  if ((await readEntry(key, { stable: true }))?.id !== base?.id) throw Object.assign(new Error("The key has changed."), { status: 412 });
+}
+
+// A node without a majority refuses each condition, but an operator must still be able to write there.
+const ifUnchanged = (draft, send, condition) => send(condition).catch(async error => {
+  if (error.code !== "not_ready") throw error;
+  await requireBase(draft);
+  return send({});
+});
+
 export async function write(draft, note) {
   const { kind, key, base, content } = draft;
-  const headers = base ? { "if-match": `"${base.id}"` } : { "if-none-match": "*" };
-  if (kind === "delete") return call(keyUrl("keys", key, note), { method: "DELETE", headers });
-  if (kind === "set") return call(keyUrl("keys", key, { ...attributes(draft), ...note }), { method: "PUT", headers, body: toBytes(content) });
+  const send = headers => kind === "delete"
+    ? call(keyUrl("keys", key, note), { method: "DELETE", headers })
+    : call(keyUrl("keys", key, { ...attributes(draft), ...note }), { method: "PUT", headers, body: toBytes(content) });
+  if (kind !== "revert") return ifUnchanged(draft, send, base ? { "if-match": `"${base.id}"` } : { "if-none-match": "*" });
   // The comparison finds a write before the dry run, and the plan finds a later one.
   const { plan } = await call(keyUrl("revert", key, { to: content.id, dry_run: true }), { method: "POST" });
-  if ((await readEntry(key, { stable: true }))?.id !== base?.id) throw Object.assign(new Error("The key has changed."), { status: 412 });
+  await requireBase(draft);
   return call(keyUrl("revert", key, { to: content.id, plan, ...note }), { method: "POST" });
 }
 
 export function startRollout({ key, base, content: { value, value_base64, deleted } }, { message, author }, plan) {
-  const change = { key, value, value_base64, deleted, ...(base ? { if_match: base.id } : { if_absent: true }) };
-  const body = JSON.stringify({ changes: [change], ...plan, tolerate: Number(plan.tolerate), message });
-  return call(url("v1/rollouts", { author }), { method: "POST", headers: { "content-type": "application/json" }, body });
+  function send(condition) {
+    const change = { key, value, value_base64, deleted, ...condition };
+    const body = JSON.stringify({ changes: [change], ...plan, tolerate: Number(plan.tolerate), message });
+    return call(url("v1/rollouts", { author }), { method: "POST", headers: { "content-type": "application/json" }, body });
+  }
+  return ifUnchanged({ key, base }, send, base ? { if_match: base.id } : { if_absent: true });
 }
