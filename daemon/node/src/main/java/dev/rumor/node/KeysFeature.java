@@ -35,12 +35,18 @@ record KeysFeature(FeatureHost host, KeyValues keys, OwnLineage lineage, Majorit
                 keys,
                 lineage,
                 new MajorityContact(
-                        () -> host.node().reachesMajority()
-                                && keys.outOfContact().isEmpty(),
+                        () -> reachesMajority(host, keys),
                         () -> host.node().status().members().size() == 1,
                         () -> knownRecords(host),
                         origin -> keys.map().applied(origin),
                         task -> host.loop().schedule(task, roundMillis(host), TimeUnit.MILLISECONDS)));
+    }
+
+    /// The old hosts of a restored cluster reach each other, but are out of contact. A node that has evicted the last
+    /// other member remains out of contact for some seconds.
+    private static boolean reachesMajority(FeatureHost host, KeyValues keys) {
+        return host.node().reachesMajority()
+                && (keys.outOfContact().isEmpty() || host.node().activeMembers() == 1);
     }
 
     /// In a mesh, an offer can pass a member in between. In a tree, a returning member must first find a parent.

@@ -222,7 +222,7 @@ class HttpKeysIT {
         }
         await().until(() -> pendingReceipts(node) == 0);
         assertThat(http.get(node, "/v1/keys/a").body()).isEqualTo("1");
-        cli(node, "evict", "n2"); // a condition needs a majority
+        cli(node, "evict", "n2", "--yes"); // a condition needs a majority
         assertThat(send(node, "PUT", "If-Match", etag(http.get(node, "/v1/keys/a")))
                         .statusCode())
                 .isEqualTo(200);

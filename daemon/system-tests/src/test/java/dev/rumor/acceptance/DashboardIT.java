@@ -190,7 +190,7 @@ class DashboardIT {
         other.close();
         await().until(() -> server.rumor().status().health().outOfContact().isPresent());
 
-        browser.check("no-majority.mjs", url(server));
+        browser.check("no-majority.mjs", url(server), SCREENSHOTS);
     }
 
     @Test
