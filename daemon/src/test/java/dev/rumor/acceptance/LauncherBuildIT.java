@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests when `./rumor` starts a build, and which options it passes to Java. Scripts replace Maven and Java:
@@ -181,6 +183,25 @@ class LauncherBuildIT {
     void noCommandGetsASecondCollector(String options) {
         assertThat(javaArguments(options, "read") + javaArguments(options, "daemon"))
                 .doesNotContainPattern("\\+Use\\w+GC");
+    }
+
+    /// Java 26 deprecates the option for a server, and Java 27 needs none.
+    @ParameterizedTest
+    @CsvSource({
+        "25, '', -XX:+AlwaysActAsServerClassMachine",
+        "26, '', -XX:+UseG1GC",
+        "26, -XX:+UseCompressedOops -XX:MaxGCPauseMillis=50, -XX:+UseG1GC",
+        "26, JAVA_TOOL_OPTIONS=-XX:+UseSerialGC, ''",
+        "26, _JAVA_OPTIONS=-XX:+UseZGC, ''",
+        "26, JDK_JAVA_OPTIONS=@options, -XX:+AlwaysActAsServerClassMachine",
+        "27, '', ''"
+    })
+    void eachJavaGetsItsOwnOptionForG1(int version, String options, String expected) throws IOException {
+        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"" + version + ".0.1\"\n");
+        assertThat(Stream.of(javaArguments(options, "daemon").split(" "))
+                        .filter(each -> each.matches(".*(\\+Use\\w+GC|ServerClassMachine)"))
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
