@@ -19,6 +19,10 @@ spec:
         credentials:
           name: rumor-metrics
           key: metrics.token
-      # With a secret, each daemon signs its own certificate. The token can read only metrics.
+      # Prometheus connects to the addresses of the pods, but the authority certifies the names of the services.
       tlsConfig:
-        insecureSkipVerify: true
+        serverName: rumor-client
+        ca:
+          secret:
+            name: rumor-metrics
+            key: ca.crt

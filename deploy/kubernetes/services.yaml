@@ -29,7 +29,8 @@ metadata:
     app.kubernetes.io/name: rumor
     app.kubernetes.io/component: client
 spec:
-  # A consumer or a registered instance belongs to one daemon. Kubernetes allows at most one day.
+  # A consumer or a registered instance belongs to one daemon. Kubernetes chooses the daemon for each port separately,
+  # and each client uses only one port. The choice lasts for at most one day.
   sessionAffinity: ClientIP
   sessionAffinityConfig:
     clientIP:

@@ -60,7 +60,7 @@ extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
 
-# Needs the Prometheus operator, and a secret with the file metrics.token.
+# Needs the Prometheus operator, and a secret with the files metrics.token and ca.crt. See docs/guides/kubernetes.md.
 serviceMonitor:
   enabled: false
   secretName: rumor-metrics

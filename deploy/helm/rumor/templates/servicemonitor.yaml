@@ -22,8 +22,12 @@ spec:
         credentials:
           name: {{ .Values.serviceMonitor.secretName | quote }}
           key: metrics.token
-      # With a secret, each daemon signs its own certificate. The token can read only metrics.
+      # Prometheus connects to the addresses of the pods. All daemons have this name, also with settings.tls-cert.
       tlsConfig:
-        insecureSkipVerify: true
+        serverName: {{ include "rumor.name" . }}-client.{{ .Release.Namespace }}.svc
+        ca:
+          secret:
+            name: {{ .Values.serviceMonitor.secretName | quote }}
+            key: ca.crt
       {{- end }}
 {{- end }}

@@ -17,7 +17,8 @@ spec:
   internalTrafficPolicy: Local
   {{- end }}
   {{- if and (eq $component "client") (or $registers (eq $.Values.kind "StatefulSet")) }}
-  # A consumer or a registered instance belongs to one daemon. Kubernetes allows at most one day.
+  # A consumer or a registered instance belongs to one daemon. Kubernetes chooses the daemon for each port separately,
+  # and each client uses only one port. The choice lasts for at most one day.
   sessionAffinity: ClientIP
   sessionAffinityConfig:
     clientIP:

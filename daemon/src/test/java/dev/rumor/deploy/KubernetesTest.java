@@ -2,6 +2,7 @@ package dev.rumor.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rumor.docs.DocumentationPage;
 import dev.rumor.node.NodeConfig;
@@ -9,7 +10,9 @@ import dev.rumor.node.NodeSettings;
 import dev.rumor.program.ProgramSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Service;
@@ -46,6 +49,36 @@ class KubernetesTest {
                         assertThat(KubernetesManifests.unknownFields(each)).isEmpty())
                 .extracting(HasMetadata::getKind)
                 .containsExactly("Pod", "NetworkPolicy");
+    }
+
+    /// Kubernetes stops ordinary containers at the same time, and an init container that restarts after them.
+    @Test
+    void theSidecarFindsTheFirstFilesAndEndsAfterItsProgram() {
+        Pod example = (Pod) KubernetesManifests.parse(Checkout.read("deploy/kubernetes/example/sidecar.yaml"));
+        assertThat(KubernetesManifests.unknownFields(example)).isEmpty();
+        assertThat(example.getSpec().getInitContainers())
+                .extracting(each -> String.join(" ", each.getCommand()), Container::getRestartPolicy)
+                .containsExactly(
+                        tuple("rumor apply --before-start /etc/rumor/jobs", null),
+                        tuple("rumor apply --temporary /etc/rumor/jobs", "Always"));
+        assertThat(example.getSpec().getTerminationGracePeriodSeconds()).isGreaterThan(60);
+    }
+
+    /// With `RUMOR_TLS_CA`, a client would need a second file, and with `RUMOR_URL`, the pod would name two ports.
+    @Test
+    void anApplicationGetsOnlyOneAddressAndAToken() {
+        String text = DocumentationPage.read("docs/guides/kubernetes.md")
+                .blocks("yaml")
+                .findFirst()
+                .orElseThrow()
+                .text();
+        assertThat(((Pod) KubernetesManifests.parse(text))
+                        .getSpec()
+                        .getContainers()
+                        .getFirst()
+                        .getEnv())
+                .extracting(EnvVar::getName)
+                .containsExactly("RUMOR_NODE", "RUMOR_TOKEN_FILE");
     }
 
     @Test
@@ -177,6 +210,22 @@ class KubernetesTest {
         String user = Checkout.read("Dockerfile").replaceAll("(?s).*\nUSER (\\d+):\\d+\n.*", "$1");
         assertThat(pod.getSecurityContext().getRunAsUser()).hasToString(user);
         assertThat(pod.getSecurityContext().getFsGroup()).hasToString(user);
+    }
+
+    /// `HelmIT` connects with these settings.
+    @Test
+    void theServiceMonitorVerifiesTheDaemons() {
+        var tls = KubernetesManifests.one(ServiceMonitor.class)
+                .getSpec()
+                .getEndpoints()
+                .getFirst()
+                .getTlsConfig();
+        assertThat(tls.getInsecureSkipVerify()).isNull();
+        assertThat(tls.getCa().getSecret().getKey()).isEqualTo("ca.crt");
+        assertThat(KubernetesManifests.settings(daemon, "rumor-0")
+                        .get("http-hosts")
+                        .split(", "))
+                .contains(tls.getServerName());
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.deploy.HelmChart;
 import dev.rumor.docs.DocumentationPage;
+import dev.rumor.node.TestTimeout;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -55,12 +56,12 @@ class ChartConsumerIT {
         signal.pause()
         """;
 
-    /// Uses only the standard library, and opens a new connection for each request.
+    /// Uses only the standard library and the authority, and opens a new connection for each request.
     private static final String DAEMONS = """
-        import json, os, re, ssl, urllib.request as http
-        tls = ssl.create_default_context(cafile=os.environ["RUMOR_TLS_CA"])
+        import json, os, re, ssl, sys, urllib.request as http
+        tls = ssl.create_default_context(cadata=sys.argv[1])
         bearer = re.search("^bearer (.*)", open(os.environ["RUMOR_TOKEN_FILE"]).read(), re.M)[1]
-        for url in [os.environ["RUMOR_URL"], "https://rumor-client:7500"] * 15:
+        for url in [f"https://{host}:7500" for host in (os.environ["RUMOR_NODE"], "rumor-client")] * 15:
             request = http.Request(url + "/v1/status", headers={"Authorization": "Bearer " + bearer})
             print(json.load(http.urlopen(request, context=tls, timeout=10))["name"])
         """;
@@ -108,18 +109,21 @@ class ChartConsumerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"DaemonSet", "StatefulSet"})
-    void aConsumerVerifiesItsDaemonAndStaysWithIt(String kind) throws IOException {
+    void aConsumerVerifiesItsDaemonAndStaysWithIt(String kind, RumorImage image) throws IOException {
         install(kind);
         Stream.of("rumor-0", "rumor-1", "rumor-2").forEach(name -> startDaemon(name, name));
         Members.awaitConnected(3, command -> rumor(daemons.get("rumor-0"), command));
         publishEndpoints();
         server.kubectl("create namespace web");
         runDocumented("rumor access grant");
+        shell("rumor authority --secret-file ~/rumor-credentials/cluster.secret > ~/ca.crt");
         ExampleApplication web = startApplication();
 
         String first = awaitDaemon(web);
+        String ofCommands = daemonOfCommands(web, image);
+        // kube-proxy keeps a pod at one daemon for each port. Only the DaemonSet gives all ports the same one.
         if (kind.equals("DaemonSet")) {
-            assertThat(first).isEqualTo("rumor-1");
+            assertThat(List.of(first, ofCommands)).containsOnly("rumor-1");
         }
         Docker.run("exec", "--detach", web.container(), "python3", "-c", CONSUMER);
         assertHandledAt(first);
@@ -200,15 +204,29 @@ class ChartConsumerIT {
                 directory, command.getFirst(), command.stream().skip(1).toArray(String[]::new)));
     }
 
-    /// Returns the daemon that all connections of the application reach.
-    private String awaitDaemon(ExampleApplication web) {
+    /// Returns the daemon that all HTTPS connections of the application reach.
+    private String awaitDaemon(ExampleApplication web) throws IOException {
+        String authority = Files.readString(directory.resolve("ca.crt"));
         List<String> names = await("a verified daemon")
                 .failFast(() -> assertThat(proxies)
                         .allSatisfy(each -> assertThat(each.isAlive())
                                 .as("%s", each.errorLines())
                                 .isTrue()))
                 .ignoreExceptionsInstanceOf(Docker.CommandFailedException.class)
-                .until(() -> web.python(DAEMONS).lines().toList(), lines -> lines.size() == 30);
+                .until(() -> web.python(DAEMONS, authority).lines().toList(), lines -> lines.size() == 30);
+        assertThat(names).containsOnly(names.getFirst());
+        return names.getFirst();
+    }
+
+    /// Returns the daemon that all commands in the pod of the application reach.
+    private String daemonOfCommands(ExampleApplication web, RumorImage image) {
+        String service = server.kubectl("get service rumor-client -o jsonpath={.spec.clusterIP}");
+        String status = "run --rm --user=0 --network=container:%1$s --volumes-from=%1$s %2$s status --node=%3$s"
+                        .formatted(web.container(), image.name(), service)
+                + " --token-file=/run/secrets/rumor/web.token --timeout=" + TestTimeout.OPTION;
+        List<String> names = Stream.generate(() -> Docker.run(status.split(" ")).split("\\s+")[1])
+                .limit(5)
+                .toList();
         assertThat(names).containsOnly(names.getFirst());
         return names.getFirst();
     }

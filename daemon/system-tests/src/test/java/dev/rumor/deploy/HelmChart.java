@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Renders the chart for the release `rumor`.
+/// Renders the chart for the release `rumor` in the namespace `rumor`.
 public final class HelmChart {
 
     static final String CHART = "deploy/helm/rumor --set image.repository=rumor";
@@ -18,7 +18,8 @@ public final class HelmChart {
     private HelmChart() {}
 
     public static List<HasMetadata> render(String values) {
-        String text = ExternalTool.required("helm").run(values, ("template rumor " + CHART + " -f -").split(" "));
+        String text =
+                ExternalTool.required("helm").run(values, ("template rumor -n rumor " + CHART + " -f -").split(" "));
         return Stream.of(text.split("(?m)^---$"))
                 .filter(each -> each.contains("apiVersion"))
                 .map(KubernetesManifests::parse)

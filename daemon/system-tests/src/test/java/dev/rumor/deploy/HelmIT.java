@@ -13,6 +13,7 @@ import dev.rumor.docs.DocumentationPage;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Installs the chart and the plain manifests in a real API server, and starts daemons with their settings.
 @Tag("kubernetes")
@@ -45,6 +49,12 @@ class HelmIT {
             assertThat(server.kubectl("get services -A --selector app.kubernetes.io/component=client"
                             + " -o jsonpath={..spec.internalTrafficPolicy}"))
                     .isEqualTo("Cluster Cluster Local Local");
+
+            server.kubectl("create namespace web");
+            server.kubectl("create serviceaccount default -n web");
+            assertThat(server.kubectl("create --validate=strict --filename deploy/kubernetes/example/sidecar.yaml"
+                            + " -o jsonpath={.spec.initContainers[1].restartPolicy}"))
+                    .isEqualTo("Always");
         }
     }
 
@@ -190,6 +200,32 @@ class HelmIT {
         }
     }
 
+    /// Like Prometheus, curl connects to the address of the pod, and verifies the name in the service monitor.
+    @ParameterizedTest
+    @ValueSource(strings = {"DaemonSet", "StatefulSet"})
+    void bothServiceMonitorsVerifyTheDaemon(String kind) throws IOException {
+        try (DaemonProcess daemon = start(kind, 0)) {
+            awaitReady(daemon, 0);
+            shell("rumor access grant prometheus --allow metrics --token-file ~/ops.token > ~/metrics.token");
+            bearer = Token.read(directory.resolve("metrics.token")).bearer();
+            runDocumented("rumor authority");
+            List<ServiceMonitor> monitors = Stream.concat(
+                            KubernetesManifests.all().stream(),
+                            render("{serviceMonitor: {enabled: true}, kind: " + kind + "}").stream())
+                    .filter(ServiceMonitor.class::isInstance)
+                    .map(ServiceMonitor.class::cast)
+                    .toList();
+            assertThat(monitors).hasSize(2).allSatisfy(monitor -> {
+                var tls = monitor.getSpec().getEndpoints().getFirst().getTlsConfig();
+                assertThat(tls.getInsecureSkipVerify()).isNull();
+                assertThat(tls.getCa().getSecret().getName()).isEqualTo("rumor-metrics");
+                shell("curl -sSf --noproxy '*' --oauth2-bearer " + bearer + " --connect-to ::127.0.0.1:"
+                        + httpPorts.getFirst() + " --cacert "
+                        + tls.getCa().getSecret().getKey() + " https://" + tls.getServerName() + "/metrics");
+            });
+        }
+    }
+
     /// Replaces only the addresses and the paths, which exist only in a pod.
     private DaemonProcess start(String kind, int index) throws IOException {
         Path credentials = directory.resolve("rumor-credentials");
@@ -226,7 +262,7 @@ class HelmIT {
     private void shell(String script) {
         ExternalTool.required("env")
                 .run(
-                        script,
+                        "cd\n" + script,
                         "HOME=" + directory,
                         "JAVA_HOME=" + System.getProperty("java.home"),
                         "PATH=" + Checkout.ROOT + ":" + System.getenv("PATH"),
