@@ -158,16 +158,31 @@
                   <dst>/usr/lib/systemd/system/rumor-watch@.service</dst>
                 </data>
                 <data>
+                  <type>template</type>
+                  <paths>
+                    <path>/etc/rumor</path>
+                  </paths>
+                </data>
+                <!-- No file is a conffile, because a question of dpkg would stop an upgrade without a terminal. -->
+                <data>
                   <type>file</type>
                   <src>${project.basedir}/debian/rumor.env</src>
-                  <dst>/etc/rumor/rumor.env</dst>
-                  <conffile>true</conffile>
+                  <dst>/usr/share/rumor/rumor.env</dst>
                 </data>
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/systemd/watch-example.env</src>
-                  <dst>/etc/rumor/watch-example.env</dst>
-                  <conffile>true</conffile>
+                  <dst>/usr/share/rumor/watch-example.env</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/debian/needrestart.conf</src>
+                  <dst>/usr/share/rumor/needrestart.conf</dst>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/etc/needrestart/conf.d/rumor.conf</linkName>
+                  <linkTarget>/usr/share/rumor/needrestart.conf</linkTarget>
                 </data>
                 <data>
                   <type>file</type>

@@ -42,6 +42,14 @@ class DockerfileTest {
     }
 
     @Test
+    void thePackageBuildsWithTheSameBase() {
+        assertThat(Checkout.read("deploy/debian/Dockerfile").lines())
+                .filteredOn(line -> line.startsWith("ARG BUILD_IMAGE="))
+                .singleElement()
+                .isIn(lines);
+    }
+
+    @Test
     void composeBuildsWithTheSameBase() {
         String prefix = "ARG BUILD_IMAGE=";
         assertThat(lines)

@@ -101,6 +101,24 @@ class PackagesIT {
         assertThat(files()).containsAll(before);
     }
 
+    /// dpkg asks about a conffile that both sides have changed, and fails here, because nobody answers.
+    @Test
+    void anUpgradeWithNewTemplatesAsksNothingAndKeepsTheSettings() {
+        sh("""
+            set -e
+            dpkg --install /packages/rumor_*_amd64.deb
+            echo '# mine' | tee /etc/rumor/*.env
+            dpkg-deb --raw-extract /packages/rumor_*_amd64.deb /next
+            find /next -name '*.env' -exec sed -i '1i # new' {} +
+            sed -i 's/^Version: .*/Version: 99/' /next/DEBIAN/control
+            dpkg-deb --build -Znone /next /next.deb
+            apt-get install --yes /next.deb
+            """);
+        assertThat(sh("cat /etc/rumor/*.env*").lines()).containsExactly("# mine", "# mine");
+        assertThat(sh("dpkg-query --show --showformat '${Version}${Conffiles}' rumor"))
+                .isEqualTo("99");
+    }
+
     /// Starts a daemon that writes its ready line to `/tmp/NAME`.
     private void startDaemon(String name, int port) {
         String options = "--name %1$s --listen 127.0.0.1:%2$d --seeds 127.0.0.1:7400 --data-dir /var/lib/rumor/%1$s"

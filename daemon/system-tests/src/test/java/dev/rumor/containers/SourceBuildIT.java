@@ -36,7 +36,8 @@ class SourceBuildIT {
 
     @BeforeAll
     static void typeTheCommandsOfTheReadme() {
-        compose = new Compose(Compose.VERSION_2, archive("first clone").resolve("compose.yaml"), IMAGE.name());
+        compose = new Compose(
+                Compose.VERSION_2, archive(directory.resolve("first clone")).resolve("compose.yaml"), IMAGE.name());
         DocumentationPage.read("README.md")
                 .blocks("sh")
                 .flatMap(block -> ComposeShopIT.patient(block.text()).lines())
@@ -45,8 +46,7 @@ class SourceBuildIT {
     }
 
     /// Includes the changes of tracked files that are not committed yet.
-    private static Path archive(String name) {
-        Path clone = directory.resolve(name);
+    static Path archive(Path clone) {
         String script = "mkdir \"$0\"; changed=$(git stash create); git archive ${changed:-HEAD} | tar -xC \"$0\"";
         Docker.execute(List.of("sh", "-ec", script, clone.toString()), Map.of());
         return clone;
@@ -73,7 +73,7 @@ class SourceBuildIT {
     @Test
     void theScalableFileBuildsAMissingImage() {
         String image = "127.0.0.1:" + DaemonProcess.freePorts(1).getFirst() + "/" + IMAGE.name();
-        Path file = archive("scalable clone").resolve("deploy/compose.yaml");
+        Path file = archive(directory.resolve("scalable clone")).resolve("deploy/compose.yaml");
         try (Compose scalable =
                 new Compose(Compose.VERSION_2, file, image).with("COMPOSE_PROJECT_NAME", IMAGE.name() + "-scalable")) {
             scalable.run("up", "--detach", "--scale", "rumor=2");
@@ -96,7 +96,7 @@ class SourceBuildIT {
     /// `DockerfileTest` checks that the next stage is offline.
     @Test
     void aChangeOfTheSourcesKeepsTheDependencies() throws IOException {
-        Path clone = archive("second clone");
+        Path clone = archive(directory.resolve("second clone"));
         String before = dependencies(clone);
         Path main = clone.resolve("daemon/src/main/java/dev/rumor");
         Files.writeString(main.resolve("Main.java"), "// changed\n", StandardOpenOption.APPEND);

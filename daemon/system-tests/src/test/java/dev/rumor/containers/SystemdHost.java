@@ -39,6 +39,10 @@ final class SystemdHost implements AutoCloseable {
         this(directory, RumorImage.DEBIAN, "--network=none");
     }
 
+    static SystemdHost ofImage(String image, Path directory) {
+        return new SystemdHost(directory, image, "--network=none");
+    }
+
     /// The new host shares the loopback interface of this one.
     SystemdHost neighbour(Path directory) {
         return new SystemdHost(directory, RumorImage.DEBIAN, "--network=container:" + id);

@@ -2,6 +2,7 @@ package dev.rumor.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rumor.OneAtATime;
 import dev.rumor.docs.DocumentationPage;
@@ -57,6 +58,9 @@ class SystemdJobsIT {
         cp -r /host/{rumor,rumor.jar,lib} usr/lib/rumor
         cp /host/deploy/systemd/*.service usr/lib/systemd/system
         install /host/deploy/debian/control/p* DEBIAN
+        rm -r etc usr/share/rumor
+        install -D --mode 644 --target-directory etc/rumor /host/deploy/{debian,systemd}/*.env
+        printf '/%%s\\n' etc/rumor/* >DEBIAN/conffiles
         sed -i 's/^Version: .*/Version: %s/' DEBIAN/control
         dpkg-deb --build -Znone /old /old.deb
         """;
@@ -123,11 +127,14 @@ class SystemdJobsIT {
         assertThat(host.sh("dpkg --install /old.deb >&2 && rumor version")).contains(" " + last.version());
         addProgram();
         write("/etc/rumor/watch-copy.env", "RUMOR_WATCH=nginx/ --write /etc/copy\n");
+        host.sh("echo RUMOR_FANOUT=4 | tee /etc/rumor/{rumor,watch-example}.env");
         host.sh("systemctl enable --now rumor-apply rumor-watch@copy");
         awaitLog("nginx: applied", "maps: applied");
 
         // The recipe arrives while the jobs run, so their next restart of the program starts its unit.
         host.sh(INSTALL);
+        assertThat(host.sh("cat /etc/rumor/{rumor,watch-example}.env").lines())
+                .containsExactly("RUMOR_FANOUT=4", "RUMOR_FANOUT=4");
         write("/etc/systemd/system/nginx.service.d/override.conf", block("systemd.md", "override.conf"));
         setAndAwait(2);
         awaitOutput("cat /etc/copy/rate", "2");
@@ -164,12 +171,7 @@ class SystemdJobsIT {
             String runner = "systemctl show --property MainPID --value rumor-apply";
             Map<SystemdHost, String> runners = Map.of(host, host.sh(runner), second, second.sh(runner));
 
-            String recipe = DocumentationPage.read("docs/guides/systemd.md").blocks().stream()
-                    .map(each -> each.text().replace("sudo ", "").strip())
-                    .filter(each -> each.contains("--topic ops.upgrade"))
-                    .findFirst()
-                    .orElseThrow();
-            assertThat(host.sh(recipe)).contains("handled on 2 of 2 hosts");
+            assertThat(host.sh(upgradeRecipe())).contains("handled on 2 of 2 hosts");
 
             runners.forEach(
                     (each, before) -> await().until(() -> !List.of("0", before).contains(each.sh(runner))));
@@ -185,10 +187,48 @@ class SystemdJobsIT {
         }
     }
 
+    /// Ubuntu 24.04 runs needrestart in this automatic mode.
+    @Test
+    void needrestartSkipsOnlyTheRunnerThatWaitsForApt() throws IOException {
+        String image = System.getenv("NEEDRESTART_IMAGE");
+        assumeTrue(image != null, "NEEDRESTART_IMAGE must name an image");
+        host.close();
+        host = SystemdHost.ofImage(image, directory);
+        host.awaitSystemd();
+        write("/etc/needrestart/conf.d/automatic.conf", "$nrconf{restart} = 'a';\n");
+        install(host, "RUMOR_NAME=ops-1");
+        String key = host.sh("rumor members ops-1 | sed -n 's/^key  *//p'");
+        String handler = block("systemd.md", "upgrade.toml")
+                .replaceFirst("key:[\\w-]+", key)
+                .replace(".deb\"", ".deb >/run/apt.log 2>&1\"");
+        addHandler(host, directory, handler);
+        awaitOutput("rumor consumers | grep -c 'upgrade.*running'", "1");
+        String runner = "systemctl show --property MainPID --value rumor-apply";
+        String before = host.sh(runner);
+
+        assertThat(host.sh(upgradeRecipe())).contains("handled on 1 of 1 hosts");
+        assertThat(host.sh("cat /run/apt.log")).containsPattern("being deferred:\\s+systemctl restart rumor-apply");
+        await().until(() -> !List.of("0", before).contains(host.sh(runner)));
+
+        // A security update that no command of Rumor has started.
+        awaitOutput("rumor consumers | grep -c 'upgrade.*running'", "1");
+        String upgraded = host.sh(runner);
+        host.sh("cd /usr/lib/x86_64-linux-gnu && cp libc.so.6 new && mv new libc.so.6 && needrestart");
+        assertThat(host.sh(runner)).isNotIn("0", upgraded);
+    }
+
+    private static String upgradeRecipe() {
+        return DocumentationPage.read("docs/guides/systemd.md").blocks().stream()
+                .map(each -> each.text().replace("sudo ", "").strip())
+                .filter(each -> each.contains("--topic ops.upgrade"))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static void install(SystemdHost on, String settings) {
         on.sh("set -e; cp /packages/rumor_*_amd64.deb /srv/rumor.deb; mkdir -p /etc/rumor;"
                 + " printf '%s\\n' " + settings + " >/etc/rumor/rumor.env;"
-                + " dpkg --force-confold --install /srv/rumor.deb");
+                + " dpkg --install /srv/rumor.deb");
     }
 
     private static void addHandler(SystemdHost on, Path files, String handler) throws IOException {

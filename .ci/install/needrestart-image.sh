@@ -1,0 +1,2 @@
+# shellcheck shell=bash
+import_debian "$NEEDRESTART_IMAGE" needrestart
