@@ -8,6 +8,13 @@ export async function press(page, ...buttons) {
   for (const name of buttons) await page.getByRole("button", { name, exact: true }).first().click();
 }
 
+// The texts of the elements that the browser paints green, except for links.
+export const greens = (page, selector) => page.locator(selector).evaluate(root => {
+  const green = getComputedStyle(document.querySelector(".tabs [aria-current]")).borderBottomColor;
+  const isGreen = element => ["color", "fill", "stroke"].some(name => getComputedStyle(element)[name] === green);
+  return [...root.querySelectorAll(":not(a, a *)")].filter(isGreen).map(element => element.textContent.trim());
+});
+
 // Fails if the page reports an error or contacts another host. The API answers 404, 412 and 424 in normal use, and
 // /ready answers 503. The options are those of a browser context, a `bearer` value, a `refusedKey`, which gets 400,
 // and an `unavailablePath`, which gets 503.

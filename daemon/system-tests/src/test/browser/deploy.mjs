@@ -32,7 +32,7 @@ async function aFolderAsksOnceForAllKeys(page) {
 async function theOutputOfACommandStaysText(page) {
   const { id } = JSON.parse(await api("GET", "folders?prefix=web/rate")).entries[0];
   await page.goto(`${url}#/key?name=web/rate`);
-  await shows(page, "#usage tr", new RegExp(`n2.*the prefix web/.*current.*${id}.*failed.*<u>reload</u>`));
+  await shows(page, "#usage tr", new RegExp(`n2.*the prefix web/.*sent.*${id}.*failed.*<u>reload</u>`));
   assert.equal(await page.locator("#usage pre:visible").count(), 0, "the output can quote a hidden value");
   await page.locator("#usage summary").first().click();
   assert.equal(await page.locator("#usage pre").first().innerText(), "<img src=x>\n‹U+001B›[31minvalid‹U+202E› rate");

@@ -41,14 +41,14 @@ await open(`${url}#/broadcasts`, { viewport }, async page => {
   await shows(page, "#result.bad", /The wait has failed\..*is stored, but no consumer reads its topic/);
   assert.equal(await page.locator("#handling").count(), 0);
   await page.click("#result a");
-  await shows(page, "#verdict.warm", "No present consumer has a result");
+  await shows(page, "#verdict.warm", "No consumer has a result");
   await page.goBack();
 
   assert.equal(await broadcast(page, "search.pages", "30s"), 424);
   await shows(page, "#result.bad", /The wait has failed\..*handled on only 1 of 2 hosts/);
   async function showsTheFailure() {
     await shows(page, "#verdict.bad", "1 of 2 hosts");
-    await shows(page, "#handling tbody tr:first-child", /reindex\s*n2\s*failed\s*<img src=x>‹U\+424E› no index/);
+    await shows(page, "#handling tbody tr:first-child", /reindex\s*n2\s*failed\s*<img src=x>‹U\+202E› no index/);
     await shows(page, "#handling tbody tr:last-child", /reindex\s*n1\s*handled\s*<b>12<\/b> pages\s‹U\+001B›\[31m/);
     assert.equal(await page.locator("#handling img, #handling b").count(), 0);
   }
@@ -92,7 +92,7 @@ await open(url, { viewport }, async page => {
     ...Array.from({ length: 200 }, (_, k) => result(k, { processes: [7, 8, 9, 199].includes(k) ? 7 : 8 })),
     result(199, { state: "failed", description: `failed: ${"W".repeat(100)}e${"\u0301".repeat(99)}` }),
     result(7, { state: "waiting", description: "waiting" }),
-    result(8, { name: `<i>\u424e${"n".repeat(60)}`, state: "newer", description: "newer: of a later release" }),
+    result(8, { name: `<i>\u202e${"n".repeat(60)}`, state: "newer", description: "newer: of a later release" }),
     result(9, { reply: "</pre><script>alert(1)</script>\n".repeat(30), processes: 1 }),
   ];
   const handling = { id: "n1~k3f9x2/ebnjl7dk1z40", handled: false, hosts: 200, handled_hosts: 197, consumers };

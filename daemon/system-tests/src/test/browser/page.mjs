@@ -2,7 +2,7 @@
 // Arguments: the URL of the dashboard, and the directory for the screenshots.
 import assert from "node:assert/strict";
 import { browser } from "./chromium.mjs";
-import { open as openAt, press, shows } from "./dashboard.mjs";
+import { greens, open as openAt, press, shows } from "./dashboard.mjs";
 
 const [, , url, screenshots] = process.argv;
 
@@ -48,6 +48,7 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await page.locator("#delivery .half").first().waitFor();
   await shows(page, "#rate-now", / now$/);
 
+  await page.keyboard.type("with a topic");
   await page.keyboard.press("Tab");
   await page.keyboard.type("news");
   await page.keyboard.press("Tab");
@@ -57,6 +58,8 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await page.keyboard.press("Enter");
   await shows(page, "#tail li .topic", "news");
 
+  await page.waitForFunction(() => !document.querySelector("#payload").value);
+  await page.fill("#payload", "to all");
   await page.selectOption("#wait", "all");
   await press(page, "Broadcast");
   await shows(page, "#result.bad", /The wait has failed\..*but not yet by n5/);
@@ -118,6 +121,13 @@ await open({ viewport: { width: 1280, height: 900 }, colorScheme: "dark" }, asyn
   await page.getByRole("link", { name: "Broadcasts" }).click();
   await shows(page, "#tail li .text", "<b>hello</b> from the page");
   await page.screenshot({ path: `${screenshots}/dark.png`, fullPage: true });
+
+  // The absent member can know a failure, so a success is incomplete.
+  const consumers = [{ host: "n1", name: "purge", state: "handled", description: "handled", processes: 1 }];
+  await page.route(/v1\/handling/, route => route.fulfill({ json: { handled: true, hosts: 1, handled_hosts: 1, consumers } }));
+  await page.locator("#tail li a").first().click();
+  await shows(page, "#handling", /handled on 1 of 1 host.*absent host: n5/s);
+  assert.deepEqual(await greens(page, "#handling"), []);
 });
 
 await open({ viewport: { width: 375, height: 740 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }, async page => {

@@ -54,6 +54,7 @@
 - { broadcastBatch: { body: [{ topic: auto, payload: x }, { payload: y }], wait: handled, within: 1ms }, status: 424, has: '"handled":false' }
 - { records: { topics: [b, c] }, has: '"payload":"Åre","cursor":"(?<cursor>[^"]+).*\n.*/wCA' }
 - { recordsAfter: { body: $cursor, limit: 1 }, has: '^[^\n]*"topic":"c"[^\n]*\n$' }
+- { latestBroadcasts: { topics: [b, c] }, has: '/wCA.*"payload":"Åre"' }
 - { gossip: { body: "42" }, status: 201 }
 
 # Services

@@ -46,8 +46,7 @@ public final class KeyAttributes {
         return Arguments.required(id, "id").equals(rollout) ? this : new KeyAttributes(flags, id, isRevert, isLate);
     }
 
-    /// Whether a revert or an undo has written this value or deletion. A write ignores it, and a history shows it only
-    /// for the current write of a key.
+    /// Whether a revert or an undo has written this value or deletion. A write ignores it.
     public boolean isRevert() {
         return isRevert;
     }

@@ -161,7 +161,7 @@ public final class KeyUsage extends WrappedResult<Contents.OfKeyUsage> {
         }
 
         /// Why the command has failed. A failure with staged values stays here for an hour, also if the command has
-        /// applied the stable values again.
+        /// applied the stable values again. It then appears only in the usage of their keys.
         public String reason() {
             return content.getReason();
         }

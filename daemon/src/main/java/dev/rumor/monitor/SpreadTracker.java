@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /// Measures how fast the records of this node reach the other members, for the dashboard. Members confirm a
-/// record immediately only if a client waits for them, so other records are not tracked.
+/// record immediately only if a client waits for members or consumers, so other records are not tracked.
 ///
 /// The node calls [#observe] on its event loop. The methods for dashboards are thread-safe.
 public final class SpreadTracker implements NodeObserver, Spreads {
@@ -68,6 +68,11 @@ public final class SpreadTracker implements NodeObserver, Spreads {
     }
 
     // --- on the event loop
+
+    @Override
+    public boolean measuresDelivery() {
+        return watchers.get() > 0;
+    }
 
     @Override
     public void observe(Event event, List<Effect> effects) {

@@ -274,7 +274,7 @@ class QuestionFuzzTest {
                 ANSWERS,
                 HandlingAnswer.getDefaultInstance(),
                 ConsumerCodec::decodeResults,
-                ConsumerCodec.encodeResults(List.of(handled), 5),
+                ConsumerCodec.encodeResults(List.of(handled), Map.of("purge", handled), 5),
                 QuestionFuzzTest::checkResults);
         ConsumersReply.Builder reply = ConsumersReply.newBuilder();
         reply.addConsumersBuilder()
@@ -313,7 +313,7 @@ class QuestionFuzzTest {
     private static void checkResults(ConsumerCodec.Results results) {
         assertThat(results.all())
                 .allMatch(each -> each.processes() >= 1 && each.processes() <= ConsumerOptions.MAX_TEMPORARY);
-        assertThat(ConsumerCodec.decodeResults(ConsumerCodec.encodeResults(results.all(), 0)))
+        assertThat(ConsumerCodec.decodeResults(ConsumerCodec.encodeResults(results.all(), results.ended(), 0)))
                 .hasValueSatisfying(again -> assertThat(again.all()).hasSameSizeAs(results.all()));
     }
 

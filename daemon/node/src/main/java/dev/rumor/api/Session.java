@@ -16,6 +16,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Status;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.AccessList;
@@ -145,6 +146,14 @@ public interface Session {
 
     /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not have the record.
     CompletableFuture<ReceivedRecord> record(RecordId id);
+
+    /// @param records the newest first. There can be none, although the next page has some
+    /// @param next `before` for the next page; empty at the beginning of the logs
+    /// @param hasGaps whether the node has lost records of this time
+    record RecordPage(List<ReceivedRecord> records, Optional<RecordId> next, boolean hasGaps) {}
+
+    /// Returns the latest broadcasts that the client may read.
+    CompletableFuture<RecordPage> latest(TopicPatterns topics, Optional<RecordId> before);
 
     /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not know which members have the record.
     CompletableFuture<Receipts> receipts(RecordId id);

@@ -68,6 +68,7 @@ final class BackupFormat {
     private static final int UNKNOWN_END = 4;
     private static final int REPEATED_PAST = 8;
     private static final int LATE = 16;
+    private static final int REVERT = 32;
 
     private static final List<Revision.Past> PASTS =
             List.of(Revision.Past.UNKNOWN, Revision.Past.REPLACED, Revision.Past.CREATED, Revision.Past.REMOVED);
@@ -177,6 +178,7 @@ final class BackupFormat {
         int bits = (revision.value() == OldValue.None.DELETED ? DELETION : 0)
                 | (revision.past() == Revision.Past.REPEATED ? REPEATED_PAST : 0)
                 | (revision.isLate() ? LATE : 0)
+                | (revision.isRevert() ? REVERT : 0)
                 | (revision.isOfRollout() ? OF_ROLLOUT : 0)
                 | (revision.hasUnknownEnd() ? UNKNOWN_END : 0);
         return new Encoder()
@@ -214,7 +216,8 @@ final class BackupFormat {
                         block.timestamp(),
                         (bits & UNKNOWN_END) != 0,
                         false,
-                        (bits & LATE) != 0));
+                        (bits & LATE) != 0,
+                        (bits & REVERT) != 0));
     }
 
     private static Revision.Past decodePast(Decoder block, long bits) throws InvalidStateException {

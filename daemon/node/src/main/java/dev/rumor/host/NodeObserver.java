@@ -30,6 +30,11 @@ public interface NodeObserver extends StoreObserver {
         return List.of();
     }
 
+    /// Whether somebody watches how fast records reach the members, which needs prompt receipts.
+    default boolean measuresDelivery() {
+        return false;
+    }
+
     void observe(Event event, List<Effect> effects);
 
     /// A peer has sent a frame.

@@ -27,6 +27,11 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     }
 
     @Override
+    public boolean measuresDelivery() {
+        return first.measuresDelivery() || second.measuresDelivery();
+    }
+
+    @Override
     public void observe(Event event, List<Effect> effects) {
         first.observe(event, effects);
         second.observe(event, effects);

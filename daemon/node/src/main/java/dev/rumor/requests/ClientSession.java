@@ -33,6 +33,7 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.AccessList;
@@ -255,6 +256,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<ReceivedRecord> record(RecordId id) {
         return query(answer -> records.find(id, answer), maxWait);
+    }
+
+    @Override
+    public CompletableFuture<RecordPage> latest(TopicPatterns topics, Optional<RecordId> before) {
+        return start(answer -> records.latest(topics, before, answer));
     }
 
     @Override

@@ -184,7 +184,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
             parts.forEach(_ -> session.parts.consumers().admit(answer, true));
             whenConsumersAreKnown(answer, () -> {
                 Callback<Acknowledgement> stored = answer.then(result -> awaitAll(result, parts, deadline, answer));
-                answer.onCancel(session.parts.handler().broadcast(draft, Wait.local(), stored)::cancel);
+                answer.onCancel(session.parts.handler().broadcastToConsumers(draft, stored)::cancel);
             });
         });
     }

@@ -6,15 +6,18 @@ import dev.rumor.api.NewRecord;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.RecordBatch;
+import dev.rumor.api.Session.RecordPage;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
+import dev.rumor.host.records.LatestRecords;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -114,6 +117,13 @@ record RecordRequests(NodeRequests parts, Principal client) {
     private Optional<String> readDenial(ReadOptions options) {
         Rights rights = client.rights();
         return rights.readDenial(options.topic()).or(() -> TopicRights.denialOfSome(rights, options.topics()));
+    }
+
+    void latest(TopicPatterns topics, Optional<RecordId> before, Answer<RecordPage> answer) {
+        Checks.allow(readDenial(ReadOptions.start().topics(topics)));
+        Predicate<String> selected =
+                topic -> topics.matches(topic) && client.rights().mayRead(topic);
+        answer.runOnLoop(() -> new LatestRecords(parts.subscriptions(), selected, answer).read(before));
     }
 
     void find(RecordId id, Answer<ReceivedRecord> answer) {

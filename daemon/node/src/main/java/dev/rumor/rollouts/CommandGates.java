@@ -72,7 +72,8 @@ public final class CommandGates {
         }
     }
 
-    private record Failure(String reason, String output, boolean isInRollout, long nanos) {}
+    /// @param stagedKeys empty if the command had no staged values, or their rollout had ended
+    private record Failure(String reason, String output, boolean isInRollout, List<String> stagedKeys, long nanos) {}
 
     /// The watchers that have ended with a failure.
     private final SequencedMap<Watcher, Command> ended = new LinkedHashMap<>();
@@ -303,6 +304,9 @@ public final class CommandGates {
                     !isClosed,
                     watcher.sharesOutput(),
                     command,
+                    failure.filter(_ -> state() != CommandState.FAILED)
+                            .map(Failure::stagedKeys)
+                            .orElse(List.of()),
                     scope);
         }
 
@@ -357,7 +361,10 @@ public final class CommandGates {
 
                 hasFailed = true;
                 String lines = ShortText.last(output, MAX_OUTPUT_CHARACTERS);
-                lastFailure = Optional.of(new Failure(text, lines, !marks.isEmpty(), nanos.getAsLong()));
+                List<String> keys = marks.stream()
+                        .flatMap(mark -> shown.getOrDefault(mark, Map.of()).keySet().stream())
+                        .toList();
+                lastFailure = Optional.of(new Failure(text, lines, !marks.isEmpty(), keys, nanos.getAsLong()));
             });
         }
 

@@ -115,6 +115,10 @@ final class ClientList {
                 && question.readable().stream().anyMatch(prefix -> interest.overlaps(prefix, true));
     }
 
+    private boolean isAsked(String key) {
+        return question.isPrefix() ? key.startsWith(question.key()) : key.equals(question.key());
+    }
+
     private boolean mayGet(String keyOrPrefix) {
         return question.readable().stream().anyMatch(keyOrPrefix::startsWith);
     }
@@ -171,6 +175,9 @@ final class ClientList {
     private Client describe(Interest interest, CommandUse use) {
         Client watcher = readers.getOrDefault(interest, unknown(interest, Kind.WATCH, now));
         Command whole = use.command();
+        if (!use.failedKeys().isEmpty() && use.failedKeys().stream().noneMatch(this::isAsked)) {
+            whole = KeyResults.command(whole.program(), whole.state(), "", "", false);
+        }
         boolean isHidden = !whole.output().isEmpty()
                 && !question.isAdmin()
                 && !(use.sharesOutput() && use.prefixes().stream().allMatch(this::mayGet));

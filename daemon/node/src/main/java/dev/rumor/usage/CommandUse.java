@@ -12,6 +12,7 @@ import java.util.Optional;
 ///
 /// @param isOpen false if the watcher has ended after a failure
 /// @param command includes the output
+/// @param failedKeys the staged keys of an earlier failure in `command`; empty if that concerns all keys
 /// @param scope empty unless the watcher is a job
 public record CommandUse(
         String client,
@@ -20,13 +21,21 @@ public record CommandUse(
         boolean isOpen,
         boolean sharesOutput,
         KeyUsage.Command command,
+        List<String> failedKeys,
         Optional<KeyScope> scope) {
 
     /// A member knows neither the client nor the rights of such a job.
     static CommandUse ofStoppedJob(JobWatch job) {
         var command = KeyResults.command(job.name(), KeyUsage.CommandState.FAILED, "the job has stopped", "", false);
         return new CommandUse(
-                "", job.prefixes(), Rights.ALL, false, false, command, Optional.of(KeyScope.all(job.prefixes())));
+                "",
+                job.prefixes(),
+                Rights.ALL,
+                false,
+                false,
+                command,
+                List.of(),
+                Optional.of(KeyScope.all(job.prefixes())));
     }
 
     /// The keys that a watcher receives.

@@ -97,6 +97,7 @@ class BackupFileTest {
                         3,
                         flag,
                         false,
+                        false,
                         false));
     }
 

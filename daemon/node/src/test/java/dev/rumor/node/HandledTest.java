@@ -113,7 +113,8 @@ class HandledTest {
                     .extracting(ConsumerResult::description)
                     .containsExactly("failed: exit code 1", "skipped: too old", "removed");
             assertThat(waiting.join().handledHosts()).isZero();
-            assertThat(states(all.get(2), waiting.join().id())).containsExactly(State.FAILED, State.SKIPPED);
+            assertThat(states(all.get(2), waiting.join().id()))
+                    .containsExactly(State.FAILED, State.SKIPPED, State.REMOVED);
         }
     }
 

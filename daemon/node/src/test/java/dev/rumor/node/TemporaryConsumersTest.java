@@ -11,6 +11,7 @@ import static dev.rumor.node.TestConsumers.text;
 import static dev.rumor.node.TestNodes.address;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
@@ -20,15 +21,19 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Temporary consumers of clients. `LocalConsumerTest` has the rules that need a clock.
 class TemporaryConsumersTest {
@@ -94,6 +99,79 @@ class TemporaryConsumersTest {
         assertThat(waiting.join().isHandled()).isTrue();
         assertThat(waiting.join().hosts()).isOne();
         awaitKnown(sender, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFailureOutlastsItsProcessAndARestartButFailsNoLaterWait(boolean isRetrying) throws IOException {
+        Rumor sender = nodes.start("n1");
+        Rumor node = nodes.startDurable("n2", directory, "seeds", address(sender));
+        RecordConsumer good = work(sender, CACHE);
+        RecordConsumer bad = work(node, CACHE);
+        awaitKnown(sender, 2);
+        RecordId id = send(sender, "cache.pages", "/prices");
+        RecordId other = send(sender, "news", "unread");
+        handle(good);
+        handle(bad, isRetrying ? Outcome.retrying("broken") : Outcome.failed("broken"));
+
+        bad.close();
+        awaitKnown(sender, 1);
+        node.close();
+        nodes.startDurable("n2", directory, "seeds", address(sender), "listen", address(node));
+
+        await().untilAsserted(() -> assertThat(sender.handling(id).join().consumers())
+                .map(each -> each.host() + " " + each.description())
+                .containsExactly("n1 handled", "n2 failed: broken"));
+        assertThat(states(sender, other)).isEmpty();
+        CompletableFuture<Handling> waiting = broadcast(sender);
+        handle(good);
+        assertThat(waiting.join().isHandled()).isTrue();
+    }
+
+    @Test
+    void theFailureOfAnEndedProcessReplacesTheSuccessOfTheOthers() throws IOException {
+        Rumor node = nodes.start("n1");
+        RecordConsumer good = work(node, CACHE);
+        RecordConsumer bad = work(node, CACHE);
+        RecordId id = send(node, "cache.pages", "/prices");
+        handle(good);
+        handle(bad, Outcome.failed("broken"));
+        bad.close();
+
+        // The wait ends only after that process has ended.
+        CompletableFuture<Handling> waiting = broadcast(node);
+        handle(good);
+        assertThat(waiting.join().isHandled()).isTrue();
+        assertThat(states(node, id)).containsExactly(State.FAILED);
+        assertThat(states(node, waiting.join().id())).containsExactly(State.HANDLED);
+    }
+
+    @Test
+    void theRemovalOfAConsumerDoesNotHandleItsWaitingRecords() throws IOException {
+        Rumor node = nodes.start("n1");
+        RecordConsumer slow = work(node, ConsumerOptions.of("slow", "cache.*"));
+        RecordId id = send(node, "cache.pages", "waiting");
+        slow.next();
+
+        node.removeConsumer("slow", "").join();
+
+        assertThat(states(node, id)).containsExactly(State.REMOVED);
+        assertThat(states(node, send(node, "cache.pages", "later"))).isEmpty();
+    }
+
+    @Test
+    void theRecordsOfAnExpiredConsumerStayLost() throws IOException {
+        Rumor node = nodes.start("n1");
+        RecordConsumer slow = work(node, ConsumerOptions.of("slow", "cache.*").expiry(Duration.ofSeconds(1)));
+        RecordId handled = send(node, "cache.pages", "handled");
+        handle(slow);
+        RecordId id = send(node, "cache.pages", "dropped");
+        slow.next();
+        slow.close();
+        awaitKnown(node, 0);
+
+        await().untilAsserted(() -> assertThat(states(node, id)).containsExactly(State.LOST));
+        assertThat(states(node, handled)).isEmpty();
     }
 
     @Test

@@ -96,6 +96,9 @@ class WatcherProtocolTest {
             client.write(List.of(set("a", "copy")), Wait.local());
             assertThat(marks(watch)).isEqualTo(Map.of("a", false));
         }
+        assertThat(client.readHistory(HistoryQuery.ofKey("a")).entries())
+                .map(each -> each.value().attributes().isRevert())
+                .startsWith(false, true, false);
     }
 
     @Test

@@ -1,9 +1,11 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.api.ExternalNode;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.json.ServiceJson;
 import dev.rumor.client.text.JsonObject;
 import java.util.List;
@@ -61,6 +63,14 @@ final class CatalogSummary {
                             .filter(each -> each.status() == status)
                             .count());
         }
-        return json;
+        return json.put(
+                "unchecked",
+                service.instances().stream().filter(CatalogSummary::isUnchecked).count());
+    }
+
+    private static boolean isUnchecked(ServiceInstance instance) {
+        return instance.status() == CheckStatus.PASSING
+                && Stream.concat(instance.checks().stream(), instance.member().checks().stream())
+                        .allMatch(check -> check.kind().equals(ExternalNode.Check.KIND));
     }
 }

@@ -48,6 +48,25 @@ final class RecordEndpoint {
         return ApiResponse.encoding(record.payload().length, () -> ApiResponse.json(JsonFormat.record(record)));
     }
 
+    ApiResponse latest(ApiRequest request) {
+        TopicPatterns topics = topics(request);
+        Optional<RecordId> before = request.parameter("before").map(id -> HttpError.parse(RecordId::parse, id));
+        return singleRecords.run(
+                request, () -> ApiResponse.after(sessions.of(request).latest(topics, before), RecordEndpoint::page));
+    }
+
+    private static ApiResponse page(Session.RecordPage page) {
+        long bytes = page.records().stream()
+                .mapToLong(each -> BatchStream.EVENT_BYTES + each.payload().length)
+                .sum();
+        return ApiResponse.encoding(bytes, () -> {
+            JsonObject json = new JsonObject().put("has_gaps", page.hasGaps());
+            page.next().ifPresent(id -> json.put("next", id.toString()));
+            return ApiResponse.json(json.put(
+                    "records", page.records().stream().map(JsonFormat::record).toList()));
+        });
+    }
+
     /// All retained records after a cursor, as JSON lines.
     ApiResponse records(ApiRequest request) {
         return records(

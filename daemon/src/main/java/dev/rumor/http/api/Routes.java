@@ -106,6 +106,7 @@ public final class Routes {
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
                 Route.write("POST", "/v1/broadcasts", maxBatch, broadcast::broadcastBatch, "wait", "within"),
+                Route.get("/v1/broadcasts", records::latest, "before", Route.TOPICS),
                 Route.write("PUT", "/gossip", MAX_VERSION_BYTES, broadcast::broadcastVersion),
                 Route.get("/v1/keys", keyList::list, "prefix", "stable", "suffixes"),
                 Route.get("/v1/keys/**", keys::get, "after", "history", "stable"),

@@ -98,6 +98,30 @@ paths:
               schema: { $ref: "#/components/schemas/BroadcastResult" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/broadcasts:
+    get:
+      operationId: latestBroadcasts
+      tags: [records]
+      summary: List the latest broadcasts that this node has, the newest first.
+      description: |
+        A page has up to 100 records. It has fewer or none if the node had to read a few MiB, for example of other
+        topics, so continue while there is `next`.
+      parameters:
+        - name: before
+          in: query
+          description: The field `next` of the previous page, or the id of a record.
+          schema: { type: string }
+        - { $ref: "#/components/parameters/topics" }
+      responses:
+        "200":
+          description: One page.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/RecordPage" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
     post:
       operationId: broadcastBatch
       tags: [records]
@@ -1047,8 +1071,10 @@ paths:
       tags: [consumers]
       summary: Ask the members what their consumers have done with a record.
       description: |
-        Needs the right to read or write the topic. Consumers that began after the record are left out. A silent member
-        delays the response by a few seconds. While a member runs a release before 0.6, the status is 503.
+        Needs the right to read or write the topic. Consumers that began after the record are left out. Without `within`,
+        a consumer or process that has ended still appears if it has failed, skipped or lost the record, or was removed
+        before it. A silent member delays the response by a few seconds. While a member runs a release before 0.6, the
+        status is 503.
       parameters:
         - { $ref: "#/components/parameters/origin" }
         - { $ref: "#/components/parameters/number" }
@@ -2508,6 +2534,7 @@ components:
         message: { type: string }
         lost: { description: A node that had not received this write has replaced its value., const: true }
         late: { description: The write may have restored a key whose deletion the node had forgotten., const: true }
+        revert: { description: A revert or the undo of a rollout has made this write., const: true }
         follows_gap: { description: The node may lack writes of this key directly before this one., const: true }
       additionalProperties: true
     Reverted:
@@ -2611,6 +2638,14 @@ components:
         origin: { description: "The same as `node`.", $ref: "#/components/schemas/Name" }
       if: { type: object }
       then: { oneOf: [{ required: [payload] }, { required: [payload_base64] }] }
+      additionalProperties: true
+    RecordPage:
+      type: object
+      required: [records, has_gaps]
+      properties:
+        records: { type: array, items: { $ref: "#/components/schemas/Record" } }
+        next: { description: "The value of `before` for older records. Absent on the last page.", type: string }
+        has_gaps: { description: Whether this node has lost records of this time., type: boolean }
       additionalProperties: true
     Gap:
       description: Records that were deleted or lost before they were read.
@@ -3049,12 +3084,15 @@ components:
           type: array
           items:
             type: object
-            required: [name, passing, warning, critical]
+            required: [name, passing, warning, critical, unchecked]
             properties:
               name: { type: string }
               passing: { $ref: "#/components/schemas/Count" }
               warning: { $ref: "#/components/schemas/Count" }
               critical: { $ref: "#/components/schemas/Count" }
+              unchecked:
+                description: The passing instances for which no check runs.
+                $ref: "#/components/schemas/Count"
             additionalProperties: true
         failing: { $ref: "#/components/schemas/Checks" }
         truncated: { description: "Whether a list was cut after 500 elements.", type: boolean }
@@ -3306,7 +3344,7 @@ components:
           properties:
             program: { type: string }
             state: { enum: [applied, pending, failed] }
-            reason: { type: string, description: A failure with staged values remains for an hour in any state. }
+            reason: { type: string, description: "A failure with staged values remains for an hour in any state, for their keys." }
             output: { type: string, description: The last lines of a failed command. }
             output_hidden: { type: boolean, description: Whether there is output that the asking client may not see. }
           additionalProperties: true

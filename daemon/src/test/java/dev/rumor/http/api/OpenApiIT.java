@@ -108,6 +108,9 @@ class OpenApiIT {
         assertThat(http.get(node, "/v1/records?after=" + cursor).body().lines()).hasSize(3);
         assertThat(http.get(node, "/v1/records?topic=news").body().lines()).hasSize(1);
         get(node, "/v1/records/{origin}/{number}", "/v1/records/" + id, 200);
+        get(node, "/v1/broadcasts", "/v1/broadcasts", 200);
+        get(node, "/v1/broadcasts", "/v1/broadcasts?topics=news&before=" + id, 200);
+        get(node, "/v1/broadcasts", "/v1/broadcasts?before=yesterday", 400);
         HttpResponse<String> after = http.send(node, "POST", "/v1/after/records?suffixes", cursor);
         assertThat(after.body().lines()).hasSize(3);
         api.check("POST", "/v1/after/records", after, after.body().lines().toList());

@@ -259,6 +259,26 @@ class DashboardIT {
         }
     }
 
+    @Test
+    void nothingOldOrIncompleteIsGreen() throws Exception {
+        checkWithTwoDashboards("freshness.mjs");
+    }
+
+    @Test
+    void anEarlierBroadcastIsFoundWithItsTextAndItsFailures() throws Exception {
+        checkWithTwoDashboards("records.mjs");
+    }
+
+    private void checkWithTwoDashboards(String script) throws IOException {
+        Browser browser = Browser.required();
+        DaemonNode first = start("n1", Map.of("http", "127.0.0.1:0"));
+        DaemonNode second = start(
+                "n2",
+                Map.of("http", "127.0.0.1:0", "seeds", first.rumor().address().toString()));
+        await().until(() -> nodes.stream().allMatch(each -> TestNodes.seesCompleteCluster(each.rumor(), 2)));
+        browser.check(script, url(first), Files.createDirectories(SCREENSHOTS), url(second));
+    }
+
     private static RecordConsumer answer(RecordConsumer consumer, Outcome outcome) {
         Thread.ofPlatform().daemon().start(() -> {
             while (consumer.hasNext()) {

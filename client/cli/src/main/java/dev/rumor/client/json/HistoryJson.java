@@ -39,6 +39,9 @@ public final class HistoryJson {
         if (entry.value().attributes().isLate()) {
             json.put("late", true);
         }
+        if (entry.value().attributes().isRevert()) {
+            json.put("revert", true);
+        }
         if (entry.isLost()) {
             json.put("lost", true);
         }

@@ -86,8 +86,8 @@ public final class ClusterConsumers<T extends ProgramEntry<T>, S> {
         return start(new HandlingWait<>(parts, registry, kind, awaited, deadline, false), done);
     }
 
-    /// Reports the present results of the consumers that existed at the broadcast, and still do. If a host is
-    /// silent, the times of its consumer and of the record decide which of them came first.
+    /// Reports the present results of the consumers that existed at the broadcast, and the failures of those that
+    /// have ended. If a host is silent, the times of its consumer and of the record decide which came first.
     ///
     /// @return as [#await]
     public Runnable examine(Awaited<T> awaited, Consumer<List<ConsumerResult>> done) {

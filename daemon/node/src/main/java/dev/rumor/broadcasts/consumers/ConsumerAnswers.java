@@ -111,8 +111,9 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     /// Two copies of a data directory can give one id to different records, so this node compares its record first.
     private void send(Subject subject, Consumer<byte[]> reply) {
         List<Result> results = results(subject).toList();
+        Map<String, Result> ended = local.ended.results(subject);
         if (results.stream().noneMatch(each -> each.state() == State.HANDLED && !each.beganLater())) {
-            reply.accept(ConsumerCodec.encodeResults(results, entriesHash.getAsLong()));
+            reply.accept(ConsumerCodec.encodeResults(results, ended, entriesHash.getAsLong()));
             return;
         }
         context.subscriptions()
@@ -125,6 +126,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
                                     : results.stream()
                                             .map(ConsumerAnswers::ofOtherRecord)
                                             .toList(),
+                            ended,
                             entriesHash.getAsLong()));
                 });
     }

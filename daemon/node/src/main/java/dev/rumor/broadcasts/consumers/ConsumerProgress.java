@@ -228,6 +228,17 @@ final class ConsumerProgress {
         }
     }
 
+    /// Adds the results of another consumer.
+    void adopt(List<Unhandled> results, Map<Origin, Long> forgottenUpTo) {
+        forgottenUpTo.forEach((origin, number) -> forgotten.merge(origin, number, Math::max));
+        for (Unhandled each : results) {
+            isLastUnhandled = false;
+            if (!unhandled.contains(each)) {
+                note(each);
+            }
+        }
+    }
+
     // --- results
 
     boolean beganAfter(Origin origin, long number) {

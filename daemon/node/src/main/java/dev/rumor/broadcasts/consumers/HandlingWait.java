@@ -2,6 +2,8 @@ package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
+import dev.rumor.client.internal.ConsumerResults;
+import dev.rumor.client.shared.ReaderText;
 import dev.rumor.host.TypedQuestion;
 import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.mapping.ConsumerMapper;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -45,11 +48,14 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     private final Consumer<Predicate<String>> listener = this::entriesChanged;
     private final CompletableFuture<List<ConsumerResult>> done = new CompletableFuture<>();
     private final long startNanos = System.nanoTime();
-    private final long deadline;
 
     /// Whether the first answer of each present member is enough.
     private final boolean asksOnce;
 
+    /// If it [#asksOnce]: the present members that may still report the failure of a former consumer.
+    private final Set<String> unanswered = new TreeSet<>();
+
+    private long deadline;
     private MemberList members;
 
     /// Null while the question is prepared for the present consumers.
@@ -87,8 +93,15 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         });
         quorum.add(registry.entries().hash());
         results.addAll(members);
+        if (asksOnce) {
+            unanswered.addAll(members.byName().keySet());
+            // Without a consumer, the result is no success anyway, so a silent member need not delay it.
+            deadline = results.entries().isEmpty()
+                    ? startNanos + TimeUnit.MILLISECONDS.toNanos(SILENCE_PAUSE_MILLIS)
+                    : deadline;
+        }
         // The caller can run while the node handles an event.
-        parts.node().tryPost(asksOnce && results.entries().isEmpty() ? this::end : this::prepare);
+        parts.node().tryPost(this::prepare);
         return done;
     }
 
@@ -111,6 +124,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
         members = MemberList.of(parts.node().node().status().members());
         results.review(members);
+        unanswered.removeIf(host -> !members.canAnswer(host));
         if (!knowsAll && results.addAll(members)) {
             prepare();
             return;
@@ -119,7 +133,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         boolean isTimeOver = hasAsked && remaining <= 0;
         knowsAll = knowsAll || quorum.isReached(members, isTimeOver);
         Set<String> hosts = hostsToAsk();
-        if (isTimeOver || knowsAll && results.openHosts().isEmpty() || asksOnce && hosts.isEmpty()) {
+        if (isTimeOver || knowsAll && isSettled() || asksOnce && hosts.isEmpty()) {
             end();
             return;
         }
@@ -133,9 +147,13 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
     }
 
+    private boolean isSettled() {
+        return results.openHosts().isEmpty() && unanswered.isEmpty();
+    }
+
     private Set<String> hostsToAsk() {
         return Stream.concat(
-                        results.openHosts().stream().filter(members::canAnswer),
+                        Stream.concat(results.openHosts().stream().filter(members::canAnswer), unanswered.stream()),
                         knowsAll ? Stream.of() : quorum.missing(members))
                 .collect(Collectors.toSet());
     }
@@ -157,7 +175,8 @@ final class HandlingWait<T extends ProgramEntry<T>> {
 
     private void answered(String host, ConsumerCodec.Results answer) {
         quorum.answered(host, answer.entriesHash());
-        results.answered(host, answer.all());
+        results.answered(host, answer);
+        unanswered.remove(host);
         endIfSettled();
     }
 
@@ -174,7 +193,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
 
     /// The last step is a task of its own, because the node can be handling an event.
     private void endIfSettled() {
-        if (!results.openHosts().isEmpty()) {
+        if (!isSettled()) {
             return;
         } else if (knowsAll || quorum.isReached(members, false)) {
             proceedAfter(0);
@@ -227,6 +246,11 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         List<ConsumerResult> report = new ArrayList<>(results.report(members));
         if (!knowsAll && (!asksOnce || Handling.areHandled(report))) {
             report.addFirst(quorum.describe(members));
+        }
+        if (!unanswered.isEmpty() && Handling.areHandled(report)) {
+            String text = "unknown: no answer from " + ReaderText.abridge(List.copyOf(unanswered))
+                    + ", where a consumer may have failed and ended";
+            report.addFirst(ConsumerResults.result("", "", ConsumerResult.State.UNKNOWN, text));
         }
         if (isStopping && !asksOnce && !Handling.areHandled(report)) {
             report.addFirst(CUT_SHORT);

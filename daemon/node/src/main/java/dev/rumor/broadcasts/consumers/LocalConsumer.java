@@ -25,11 +25,12 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.entries.SavedAttempt;
 import dev.rumor.wire.entries.SavedConsumer;
-import dev.rumor.wire.entries.SavedProgress;
+import dev.rumor.wire.entries.SavedProgress.Unhandled;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
 import dev.rumor.wire.questions.ConsumerCodec.Subject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,8 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     /// The last record of each [closed log][#logClosed] for which the consumer still needs a gap.
     private final Map<Origin, Long> closedLogs = new HashMap<>();
+
+    private final List<Unhandled> abandoned = new ArrayList<>();
 
     private final long ignoresBeforeMillis;
     private final long loadedMillis;
@@ -208,7 +211,35 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     /// Call this before the node removes the consumer on its own.
     void noteDropped(String cause) {
+        abandon(State.LOST, cause);
         noteDropped(progress.anyPending().or(() -> Optional.ofNullable(backlog).flatMap(Backlog::last)), lag(), cause);
+    }
+
+    /// Call this before a removal: the waiting records get this result.
+    void abandon(State state, String reason) {
+        abandoned.addAll(failedAttempt());
+        context.subscriptions().logs().newest().forEach((origin, last) -> {
+            if (lag() > 0 && last > progress.position(origin)) {
+                abandoned.add(new Unhandled(origin, progress.position(origin) + 1, last, state, reason));
+            }
+        });
+    }
+
+    /// The results of unacknowledged records, if it ends now and no other process continues it.
+    List<Unhandled> abandoned() {
+        return abandoned.isEmpty() ? failedAttempt() : abandoned;
+    }
+
+    private List<Unhandled> failedAttempt() {
+        return lastFailure.stream()
+                .map(each -> new Unhandled(
+                        ApiMapper.requireOrigin(each.id()),
+                        each.id().number(),
+                        each.id().number(),
+                        State.FAILED,
+                        each.reason()))
+                .filter(each -> each.last() > progress.position(each.origin()))
+                .toList();
     }
 
     private void noteDropped(Optional<RecordId> last, long count, String cause) {
@@ -567,7 +598,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
             return new Result(entry.id(), State.UNKNOWN, "unknown: it began after the record", "", true);
         }
         for (long number : records.numbers()) {
-            SavedProgress.Unhandled known = progress.result(origin, number).orElse(null);
+            Unhandled known = progress.result(origin, number).orElse(null);
             if (known == null) {
                 return unacknowledged();
             } else if (known.state() != State.HANDLED) {
@@ -578,9 +609,13 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         return new Result(entry.id(), State.HANDLED, State.HANDLED.label(), reply, false);
     }
 
-    private static String describe(SavedProgress.Unhandled result) {
+    static String describe(Unhandled result) {
         return switch (result.state()) {
-            case LOST -> "lost: the record was deleted before the consumer got it";
+            case LOST ->
+                "lost: "
+                        + (result.reason().isEmpty()
+                                ? "the record was deleted before the consumer got it"
+                                : result.reason());
             case UNKNOWN -> "unknown: its topics have changed, or its daemon has forgotten the result";
             default -> withReason(result.state().label(), result.reason());
         };

@@ -3,6 +3,7 @@ package dev.rumor.broadcasts.consumers;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.ClientProcess;
@@ -49,6 +50,8 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
 
     private static final Duration MAX_SAVE_WAIT = Duration.ofSeconds(2);
 
+    final EndedConsumers ended;
+
     private final LocalConsumer.Context context;
     private final ConsumerRegistry<ConsumerEntry> registry;
     private final Predicate<String> mayConnect;
@@ -71,6 +74,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         this.registry = registry;
         this.mayConnect = mayConnect;
         this.log = log;
+        this.ended = new EndedConsumers(context.node(), context.files());
         registry.setLocal(this);
         context.files().load().stream()
                 .sorted(Comparator.comparingLong(each -> each.entry().beganMillis()))
@@ -395,11 +399,10 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         List<CompletableFuture<?>> removals = new ArrayList<>();
         for (NamedConsumer each : List.copyOf(all())) {
             if (ids.contains(each.entry().id())) {
-                removals.add(remove(
-                        each.name,
-                        each.entry().id(),
-                        "as requested by a client",
-                        () -> context.notes().dismiss(each.name, Optional.empty())));
+                removals.add(remove(each.name, each.entry().id(), "as requested by a client", () -> {
+                    each.processes().forEach(process -> process.abandon(State.REMOVED, ""));
+                    context.notes().dismiss(each.name, Optional.empty());
+                }));
             }
         }
         if (!ids.isEmpty()) {
@@ -436,12 +439,21 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
 
     /// The result is that of [ConsumerFiles#delete].
     private CompletableFuture<String> drop(LocalConsumer consumer, NodeException reason) {
+        ended.add(consumer.snapshot(), hasSuccessor(consumer) ? List.of() : consumer.abandoned());
         NamedConsumer named = consumers.get(consumer.name());
         if (named != null) {
             named.remove(consumer);
             publish(named);
         }
         return context.files().delete(consumer.close(reason, false));
+    }
+
+    private boolean hasSuccessor(LocalConsumer consumer) {
+        NamedConsumer named = consumers.get(consumer.name());
+        return named != null
+                && named.processes().stream()
+                        .anyMatch(each -> each.predecessor != 0
+                                && each.predecessor == consumer.process().id());
     }
 
     private void publish(NamedConsumer named) {
@@ -467,6 +479,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         registry.entries().close();
         processes().forEach(each -> drop(each, removed(each.name())));
         context.notes().clear();
+        ended.clear();
     }
 
     private static NodeException removed(String name) {
@@ -552,9 +565,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     /// The program of a sidecar that has not announced its end can still be running.
     private void end(LocalConsumer consumer) {
         ProcessState process = consumer.process();
-        boolean hasSuccessor = Objects.requireNonNull(consumers.get(consumer.name())).processes().stream()
-                .anyMatch(each -> each.predecessor == process.id());
-        if (!process.place().isEmpty() && !process.isEnding() && !hasSuccessor) {
+        if (!process.place().isEmpty() && !process.isEnding() && !hasSuccessor(consumer)) {
             consumer.noteDropped("its sidecar has not returned");
             context.notes().setForgotten(consumer.name(), process.place(), true);
         }
@@ -579,6 +590,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         closeReason = reason;
         registry.entries().close();
         context.notes().close();
+        ended.close();
         processes().forEach(each -> context.files().save(each.close(reason, each.wasRunningAt(stopMillis))));
     }
 

@@ -8,6 +8,7 @@ import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
+import dev.rumor.wire.questions.ConsumerCodec.Results;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,12 +19,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// The consumers or jobs for which a [HandlingWait] waits, with their results.
 final class WaitResults<T extends ProgramEntry<T>> {
 
     // This limit keeps the report below the size of a frame.
     private static final int MAX_REPLY_BYTES = 4 << 20;
+
+    private static final Comparator<ConsumerResult> ORDER =
+            Comparator.comparing(ConsumerResult::host).thenComparing(ConsumerResult::name);
 
     private record Key(String host, String name, long id) {}
 
@@ -39,6 +44,9 @@ final class WaitResults<T extends ProgramEntry<T>> {
 
     /// The consumers without a settled result, by host. No set is empty.
     private final Map<String, Set<Key>> open = new HashMap<>();
+
+    /// The failures of former consumers and processes. They fail no wait, because a wait is for running programs.
+    private final List<ConsumerResult> failures = new ArrayList<>();
 
     /// @param asksOnce whether each answer is the last one
     WaitResults(ConsumerRegistry<T> registry, ClusterConsumers.Kind<T, ?> kind, Awaited<T> awaited, boolean asksOnce) {
@@ -104,9 +112,14 @@ final class WaitResults<T extends ProgramEntry<T>> {
     }
 
     /// A consumer that its host lacks remains open until its entry is gone, because its program can connect again.
-    void answered(String host, List<Result> all) {
+    void answered(String host, Results answer) {
+        answer.ended().forEach((name, each) -> {
+            if (asksOnce && each.state() != State.HANDLED) {
+                failures.add(ConsumerResults.result(host, name, each.state(), each.description()));
+            }
+        });
         Map<Long, Result> byId = new HashMap<>();
-        all.forEach(each -> byId.put(each.id(), each));
+        answer.all().forEach(each -> byId.put(each.id(), each));
         for (Key key : List.copyOf(open.getOrDefault(host, Set.of()))) {
             boolean isFormer = registry.isOfFormerMember(Objects.requireNonNull(known.get(key)));
             set(
@@ -151,10 +164,13 @@ final class WaitResults<T extends ProgramEntry<T>> {
                 ended.add(line);
             }
         }
-        return (shown.isEmpty() ? ended : shown)
-                .stream()
-                        .sorted(Comparator.comparing(ConsumerResult::host).thenComparing(ConsumerResult::name))
-                        .toList();
+        // As for the processes of a temporary consumer, the worst result of a name counts.
+        Set<ConsumerResult> failed = new TreeSet<>(ORDER);
+        failed.addAll(failures);
+        shown.removeIf(each -> each.state() == State.HANDLED && failed.contains(each));
+        shown.forEach(failed::remove);
+        shown.addAll(failed);
+        return (shown.isEmpty() ? ended : shown).stream().sorted(ORDER).toList();
     }
 
     private ConsumerResult line(Known<T> consumer, Result result, boolean withReply) {

@@ -77,8 +77,20 @@ public final class ReadableLogs {
         return log == null ? number : log.availableAfter(number);
     }
 
+    /// The highest number up to this one that is neither trimmed nor lost; 0 if there is none.
+    long availableUpTo(Origin origin, long number) {
+        ReadableLog log = logs.getOrDefault(origin, new ReadableLog());
+        long available = Math.min(number, log.last);
+        for (Gap gap : log.skipped.reversed()) {
+            available = available <= gap.upTo().number()
+                    ? Math.min(available, gap.after().number())
+                    : available;
+        }
+        return available > log.begin ? available : 0;
+    }
+
     /// The number of the last record of each log.
-    Map<Origin, Long> newest() {
+    public Map<Origin, Long> newest() {
         Map<Origin, Long> numbers = new TreeMap<>();
         logs.forEach((origin, log) -> numbers.put(origin, log.last));
         return numbers;

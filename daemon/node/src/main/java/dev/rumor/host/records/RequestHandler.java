@@ -12,6 +12,7 @@ import dev.rumor.host.Callback;
 import dev.rumor.host.FailedWaits;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayDeque;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
@@ -56,6 +58,7 @@ public final class RequestHandler {
     /// The broadcasts whose quorum depends on the members, while the node does not know them.
     private final Set<PendingBroadcast> held = new LinkedHashSet<>();
 
+    private BooleanSupplier measuresDelivery = () -> false;
     private boolean isSynchronised = true;
     private long queuedBytes;
     private long lastRequest;
@@ -88,6 +91,9 @@ public final class RequestHandler {
         private long request;
         private boolean isDone;
         private boolean isOfClient = true;
+
+        /// Whether the members send their receipts at once, although the wait is local.
+        private boolean isMeasured;
 
         /// Null until this node has stored the records.
         private Effect.Acknowledge stored;
@@ -193,6 +199,25 @@ public final class RequestHandler {
             Run.Draft draft, Wait wait, Future<?> previous, Callback<Acknowledgement> callback) {
         PendingBroadcast broadcast = new PendingBroadcast(draft, wait, callback);
         broadcast.previous = previous;
+        return admit(broadcast);
+    }
+
+    /// Waits only for this node, because the client then waits for the consumers.
+    public PendingBroadcast broadcastToConsumers(Run.Draft draft, Callback<Acknowledgement> callback) {
+        PendingBroadcast broadcast = new PendingBroadcast(draft, Wait.local(), callback);
+        broadcast.isMeasured = measuresDelivery.getAsBoolean();
+        return admit(broadcast);
+    }
+
+    /// See [dev.rumor.host.NodeObserver#measuresDelivery].
+    public void setMeasuresDelivery(BooleanSupplier source) {
+        measuresDelivery = source;
+    }
+
+    private PendingBroadcast admit(PendingBroadcast broadcast) {
+        Run.Draft draft = broadcast.draft;
+        Wait wait = broadcast.wait;
+        Future<?> previous = broadcast.previous;
         waiting += wait.isLocal() ? 0 : 1;
         NodeException rejection = findRejection(draft, wait);
         if (rejection != null) {
@@ -293,8 +318,9 @@ public final class RequestHandler {
         broadcast.request = ++lastRequest;
         broadcasts.put(broadcast.request, broadcast);
         unstored++;
-        eventHandler.accept(new Event.BroadcastRequested(
-                broadcast.request, broadcast.draft, ApiMapper.quorum(broadcast.wait), System.currentTimeMillis()));
+        Quorum quorum = broadcast.isMeasured ? Quorum.MAJORITY : ApiMapper.quorum(broadcast.wait);
+        eventHandler.accept(
+                new Event.BroadcastRequested(broadcast.request, broadcast.draft, quorum, System.currentTimeMillis()));
     }
 
     private void submitQueue() {
@@ -369,8 +395,9 @@ public final class RequestHandler {
         PendingBroadcast broadcast = broadcasts.get(effect.request());
         if (broadcast != null) {
             broadcast.stored(effect);
-        } else {
-            // The broadcast was cancelled before the node started to wait for other members.
+        }
+        if (broadcast == null || broadcast.isMeasured) {
+            // The broadcast has ended before the node started to wait for other members.
             loop.execute(() -> eventHandler.accept(new Event.WaitCancelled(effect.request())));
         }
     }

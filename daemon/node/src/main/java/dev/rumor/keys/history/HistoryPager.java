@@ -112,7 +112,13 @@ public final class HistoryPager {
             Place place = new Place(order, key.key());
             if (Place.ORDER.compare(place, after) > 0 && matches(each)) {
                 Revision next = k + 1 < key.all().size() ? key.all().get(k + 1) : null;
-                newest.put(place, new Found(each, key.unknownBefore(k) > 0, next, isCurrentRevert(key.entry(), each)));
+                newest.put(
+                        place,
+                        new Found(
+                                each,
+                                key.unknownBefore(k) > 0,
+                                next,
+                                each.isRevert() || isCurrentRevert(key.entry(), each)));
                 if (isFull) {
                     newest.pollLastEntry();
                 }
@@ -120,7 +126,7 @@ public final class HistoryPager {
         }
     }
 
-    /// Only the map has the mark of a revert.
+    /// Before release 0.8, only the map had the mark of a revert.
     private static boolean isCurrentRevert(@Nullable KeyEntry current, Revision write) {
         return current != null
                 && current.version().isSameWrite(write.version())

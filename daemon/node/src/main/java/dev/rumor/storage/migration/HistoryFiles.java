@@ -115,6 +115,7 @@ final class HistoryFiles {
                 in.getLong(),
                 (bits & UNKNOWN_END) != 0,
                 false,
+                false,
                 false);
     }
 

@@ -5,6 +5,7 @@ import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.entries.v1.ConsumerFile;
+import dev.rumor.proto.entries.v1.EndedFile;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.frame.FieldChecks;
 import dev.rumor.wire.frame.MalformedException;
@@ -30,7 +31,22 @@ public record SavedConsumer(
         SavedProcess process,
         List<SavedAttempt> attempts) {
 
+    public SavedConsumer with(SavedProgress other) {
+        return new SavedConsumer(
+                name, entry, other, lastFailure, stoppedMillis, ignoresBeforeMillis, process, attempts);
+    }
+
     public byte[] encode() {
+        return ChecksumFrame.wrap(toProtobuf());
+    }
+
+    public static byte[] encodeAll(List<SavedConsumer> all) {
+        return ChecksumFrame.wrap(EndedFile.newBuilder()
+                .addAllConsumers(all.stream().map(SavedConsumer::toProtobuf).toList())
+                .build());
+    }
+
+    private ConsumerFile toProtobuf() {
         ConsumerFile.Builder file = ConsumerFile.newBuilder()
                 .setName(name)
                 .setEntry(entry.toProtobuf())
@@ -50,7 +66,7 @@ public record SavedConsumer(
                         .setReason(each.reason()));
         attempts.forEach(each -> file.addAttempts(each.toProtobuf()));
         lastFailure.map(Wrapping::message).ifPresent(file::setLastFailure);
-        return ChecksumFrame.wrap(file.build());
+        return file.build();
     }
 
     private static Map<String, Long> encode(Map<Origin, Long> numbers) {
@@ -61,7 +77,20 @@ public record SavedConsumer(
 
     /// @throws IOException if the file is damaged
     public static SavedConsumer decode(byte[] bytes) throws IOException {
-        ConsumerFile file = ConsumerFile.parseFrom(ChecksumFrame.unwrap(bytes));
+        return of(ConsumerFile.parseFrom(ChecksumFrame.unwrap(bytes)));
+    }
+
+    /// @throws IOException if the file is damaged
+    public static List<SavedConsumer> decodeAll(byte[] bytes) throws IOException {
+        List<SavedConsumer> all = new ArrayList<>();
+        for (ConsumerFile each :
+                EndedFile.parseFrom(ChecksumFrame.unwrap(bytes)).getConsumersList()) {
+            all.add(of(each));
+        }
+        return all;
+    }
+
+    private static SavedConsumer of(ConsumerFile file) throws IOException {
         try {
             List<SavedAttempt> attempts = FieldChecks.decodeAll(file.getAttemptsList(), SavedAttempt::of);
             return new SavedConsumer(

@@ -24,7 +24,10 @@ import dev.rumor.wire.records.OriginCodec;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,6 +36,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ConsumerCodec {
 
     public static final int MAX_HOSTS = 64;
+    public static final int MAX_ENDED = 128;
     private static final int MAX_REMOVALS = 65_536;
     private static final int MAX_CONSUMERS = ConsumerOptions.MAX_PER_DAEMON + ConsumerOptions.MAX_TEMPORARY;
 
@@ -42,6 +46,7 @@ public final class ConsumerCodec {
     private static final FieldLimits LIMITS = new FieldLimits(HandlingQuery.getDescriptor())
             .with(HandlingQuery.getDescriptor(), HandlingQuery.HOSTS_FIELD_NUMBER, MAX_HOSTS)
             .with(HandlingAnswer.getDescriptor(), HandlingAnswer.RESULTS_FIELD_NUMBER, MAX_CONSUMERS)
+            .with(HandlingAnswer.getDescriptor(), HandlingAnswer.ENDED_FIELD_NUMBER, MAX_ENDED)
             .with(ConsumersQuery.getDescriptor(), ConsumersQuery.REMOVE_FIELD_NUMBER, MAX_REMOVALS)
             .with(ConsumersReply.getDescriptor(), ConsumersReply.CONSUMERS_FIELD_NUMBER, MAX_CONSUMERS)
             .with(ConsumersReply.Status.getDescriptor(), ConsumersReply.Status.TOPICS_FIELD_NUMBER, 1);
@@ -95,7 +100,8 @@ public final class ConsumerCodec {
     }
 
     /// @param entriesHash see [dev.rumor.keys.replica.MemberEntries#hash]
-    public record Results(List<Result> all, long entriesHash) {}
+    /// @param ended of former consumers and processes, by name
+    public record Results(List<Result> all, Map<String, Result> ended, long entriesHash) {}
 
     /// @param client empty for an admin
     public record Dismissal(String host, String name, Optional<String> client) {}
@@ -160,7 +166,7 @@ public final class ConsumerCodec {
                 .toList();
     }
 
-    public static byte[] encodeResults(List<Result> results, long entriesHash) {
+    public static byte[] encodeResults(List<Result> results, Map<String, Result> ended, long entriesHash) {
         HandlingAnswer.Builder answer = HandlingAnswer.newBuilder().setEntriesHash(entriesHash);
         results.forEach(each -> answer.addResultsBuilder()
                 .setId(each.id())
@@ -169,8 +175,12 @@ public final class ConsumerCodec {
                 .setReply(each.reply())
                 .setBeganLater(each.beganLater())
                 .setFurtherProcesses(each.processes() - 1));
+        ended.forEach((name, each) -> answer.addEndedBuilder()
+                .setName(name)
+                .setState(each.state().label())
+                .setDescription(each.description()));
         if (isTooLarge(answer)) {
-            answer.getResultsBuilderList()
+            Stream.concat(answer.getResultsBuilderList().stream(), answer.getEndedBuilderList().stream())
                     .forEach(each -> each.clearReply().setDescription(shorten(each.getDescription())));
         }
         return answer.build().toByteArray();
@@ -191,15 +201,24 @@ public final class ConsumerCodec {
                 HandlingAnswer.getDefaultInstance(),
                 answer -> new Results(
                         answer.getResultsList().stream()
-                                .map(each -> new Result(
-                                                each.getId(),
-                                                ConsumerMessages.resultState(each.getState()),
-                                                each.getDescription(),
-                                                each.getReply(),
-                                                each.getBeganLater())
-                                        .withProcesses(each.getFurtherProcesses() + 1L))
+                                .map(ConsumerCodec::result)
                                 .toList(),
+                        answer.getEndedList().stream()
+                                .collect(Collectors.toMap(
+                                        each -> ConsumerOptions.checkName(each.getName()),
+                                        ConsumerCodec::result,
+                                        (first, _) -> first)),
                         answer.getEntriesHash()));
+    }
+
+    private static Result result(HandlingAnswer.Result result) {
+        return new Result(
+                        result.getId(),
+                        ConsumerMessages.resultState(result.getState()),
+                        result.getDescription(),
+                        result.getReply(),
+                        result.getBeganLater())
+                .withProcesses(result.getFurtherProcesses() + 1L);
     }
 
     public static byte[] encode(Listing listing) {

@@ -141,6 +141,7 @@ public final class JobCodec {
                                                 each.getDescription())
                                         .withProcesses(each.getFurtherProcesses() + 1L))
                                 .toList(),
+                        Map.of(),
                         reply.getEntriesHash()));
     }
 }

@@ -105,6 +105,23 @@ class RequestHandlerTest {
     }
 
     @Test
+    void aBroadcastToConsumersAsksForReceiptsOnlyWhileTheyAreMeasuredAndNeverWaitsForThem() {
+        Run.Draft draft = new Run.Draft(List.of(new byte[10]));
+        requests.broadcastToConsumers(draft, new ResultCollector());
+        requests.setMeasuresDelivery(() -> true);
+        requests.broadcastToConsumers(draft, new ResultCollector());
+        acknowledge(1);
+        acknowledge(2);
+        loop.runPendingTasks();
+
+        assertThat(results).containsExactly("1 stored", "2 stored");
+        assertThat(events(Event.BroadcastRequested.class))
+                .extracting(Event.BroadcastRequested::quorum)
+                .containsExactly(Quorum.ONE, Quorum.MAJORITY);
+        assertThat(events(Event.WaitCancelled.class)).containsExactly(new Event.WaitCancelled(2));
+    }
+
+    @Test
     void aLocalBroadcastCompletesWhenThisNodeHasStoredIt() {
         broadcast(Wait.local());
         assertThat(results).isEmpty();

@@ -65,7 +65,8 @@ export async function readEntry(key, parameters) {
 }
 
 // Replaces EventSource, which can send neither a token nor a body. `handlers` has a function for each event name,
-// `refused` for an error that ends the stream, and optionally `body`, which returns the cursor for each connection.
+// and `refused` for an error that ends the stream. Optionally, `body` returns the cursor for each connection, `opened`
+// follows each connection, and `failed` gets each refusal that can pass.
 export async function follow(target, handlers, signal) {
   let lastId = "";
   while (!signal.aborted) {
@@ -73,12 +74,14 @@ export async function follow(target, handlers, signal) {
       const body = handlers.body?.();
       const headers = { accept: "text/event-stream", ...(lastId && !body && { "last-event-id": lastId }) };
       const answer = await request(target, { headers, signal, ...(body && { method: "POST", body }) });
+      handlers.opened?.();
       for await (const { id, event = "message", data } of events(answer)) {
         lastId = id ?? lastId;
         if (data) handlers[event]?.(JSON.parse(data));
       }
     } catch (error) {
       if (error.status < 500) return handlers.refused?.(error);
+      if (error.status) handlers.failed?.(error);
     }
     await new Promise(resume => setTimeout(resume, RECONNECT_MS));
   }

@@ -1,7 +1,7 @@
 // The state of the cluster and the delivery of records, from the stream /v1/watch.
 import { useLayoutEffect, useState } from "preact/hooks";
 import { formatDuration, list, number, plural } from "./format.js";
-import { useStream } from "./hooks.js";
+import { isOld, useStream } from "./hooks.js";
 
 export const WINDOW_MS = 120_000;
 const MAX_SILENCE_MS = 5000;
@@ -27,7 +27,7 @@ export function redraw() {
   });
 }
 
-setInterval(() => performance.now() - updatedAt > 1000 && redraw(), 1000);
+setInterval(() => Math.abs(Date.now() - updatedAt) > 1000 && redraw(), 1000);
 
 // Returns the latest state or null, and draws the component again after each event.
 export function useCluster() {
@@ -48,10 +48,11 @@ function onRefused(error) {
 // The node sends its state about twice per second, even if the state has not changed.
 function onCluster(state) {
   cluster = state;
-  updatedAt = performance.now();
-  if (!rates.length || updatedAt - rates.at(-1).at > 300) rates.push({ at: updatedAt, stored: state.stored });
+  updatedAt = Date.now();
+  const at = performance.now();
+  if (!rates.length || at - rates.at(-1).at > 300) rates.push({ at, stored: state.stored });
   for (const [samples, ms] of [[rates, WINDOW_MS], [deliveries, WINDOW_MS], [pulses, 1000]]) {
-    while (samples.length && updatedAt - samples[0].at > ms) samples.shift();
+    while (samples.length && at - samples[0].at > ms) samples.shift();
   }
   redraw();
 }
@@ -77,19 +78,25 @@ function onSpread(spread) {
 
 export const missingMembers = s => cluster.members.filter(m => m.state === "active" && !(m.name in s.stored_after_ms)).map(m => m.name);
 
-export const isOutdated = () => performance.now() - updatedAt > MAX_SILENCE_MS;
+/** @returns {import("./hooks.js").Result} */
+export const clusterResult = () => ({ data: cluster ?? undefined, at: updatedAt, maxAge: MAX_SILENCE_MS });
+
+export const isOutdated = () => isOld(clusterResult());
+
+export const absentMembers = () => cluster?.members.filter(m => m.reachability === "absent").map(m => m.name) ?? [];
 
 // `readiness` is the result of a poll of /ready. A node that has not reached its cluster knows only itself as a member.
 export function clusterSummary({ data, error }) {
-  if (cluster && isOutdated()) return [`${cluster.name} has not responded for ${formatDuration(performance.now() - updatedAt)}. This page shows its last known state.`, "bad"];
-  if (error?.code === "not_ready") return [`Not ready: ${error.message}. This page can be incomplete.`, "bad"];
-  if (error && !(error.status < 500)) return [error.message, "bad"];
+  if (cluster && isOutdated()) return [`${cluster.name} has not responded for ${formatDuration(Math.abs(Date.now() - updatedAt))}. This page shows its last known state.`, "bad stale"];
+  if (error?.code === "not_ready") return [`Not ready: ${error.message}. This page can be incomplete.`, "bad stale"];
+  if (error && !(error.status < 500)) return [error.message, "bad stale"];
   if (!cluster || !data && !error) return ["connecting to the node …", ""];
-  const absent = cluster.members.filter(m => m.reachability === "absent").map(m => m.name);
+  const absent = absentMembers();
   const lagging = cluster.members.filter(m => m.lagging && m.reachability !== "absent").map(m => m.name);
   const parts = [];
   if (absent.length) parts.push(`${list(absent)} ${absent.length === 1 ? "is" : "are"} absent`);
   if (lagging.length) parts.push(`${list(lagging)} ${lagging.length === 1 ? "is" : "are"} behind`);
+  if (2 * absent.length >= cluster.members.length) return [`${parts.join("; ")}. Without a majority, this page can be outdated.`, "bad stale"];
   if (parts.length) return [parts.join("; ") + ".", absent.length ? "bad" : "warm"];
   if (cluster.members.length === 1) return [`${cluster.name} is the only member and has ${plural(cluster.records, "record")}.`, ""];
   return [`All ${number.format(cluster.members.length)} members are reachable. ${cluster.name} has ${plural(cluster.records, "record")}.`, ""];

@@ -4,7 +4,7 @@ import { call, url } from "./api.js";
 import { number } from "./format.js";
 import { usePoll } from "./hooks.js";
 import { Jobs, POLL, byName, byUrgency, isUnknown, summary, toneOf } from "./jobs.js";
-import { Age, Card, Foreign, Listing, Pending, html, link } from "./widgets.js";
+import { Age, Card, Foreign, Listing, Pending, Refresh, html, link } from "./widgets.js";
 
 const COLUMNS = ["Host", "Name", "Topics", "State", "Lag", "Last failure"];
 
@@ -41,7 +41,7 @@ export function Consumers({ query: { host } }) {
   const title = host ? `Consumers of ${host}` : "Consumers";
   const aside = html`
     <p>${consumers && summary(consumers, "consumer")} ${host && html`<a href=${link("consumers")}>All hosts</a>`}
-      ${" "}<button class="quiet" onClick=${result.reload}>Refresh</button></p>`;
+      <${Refresh} of=${result} /></p>`;
   return html`
     <${Card} id="consumers" title=${title} aside=${aside}>
       <${Pending} of=${result} />

@@ -2,8 +2,9 @@
 import { useState } from "preact/hooks";
 import { useAccess } from "./access.js";
 import { call, callIfReady, nodeTime } from "./api.js";
+import { isOutdated } from "./cluster.js";
 import { number, plural } from "./format.js";
-import { usePoll } from "./hooks.js";
+import { isCurrent, useClock, usePoll } from "./hooks.js";
 import { rolloutTitle } from "./rollouts.js";
 import { Badge, Card, Listing, Pending, Table, html, link } from "./widgets.js";
 
@@ -56,12 +57,14 @@ export function Findings({ rollouts }) {
   const all = [...report?.findings.map(ofMember) ?? [], ...rowsOf(rollouts, "rollouts", ofRollouts), ...rowsOf(services, "services", ofServices)]
     .sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
   const seesAll = mayGet("") && mayDiscoverAll;
-  const isComplete = [doctor, rollouts, services].every(each => each.data !== undefined && !each.error);
+  const isComplete = !isOutdated() && [doctor, rollouts, services].every(isCurrent);
+  useClock();
   return html`
     <${Card} id="findings" title="Findings" wide
-        aside=${report && html`<p>${number.format(report.answered)} of ${plural(report.members, "member")} answered</p>`}>
+        aside=${!isOutdated() && isCurrent(doctor) && html`<p>${number.format(report.answered)} of ${plural(report.members, "member")} answered</p>`}>
       <${Pending} of=${doctor} />
-      ${!all.length ? isComplete && html`<p class="good">No findings${!seesAll && " that you may see"}.</p>`
+      ${!all.length ? isComplete ? html`<p class="good">No findings${!seesAll && " that you may see"}.</p>`
+          : report && html`<p class="empty">The present findings are not known.</p>`
         : showsAll ? html`<${Listing} items=${all} noun="finding" columns=${COLUMNS} words=${each => [each.severity, each.kind, each.subject, each.message]} row=${row} />`
         : html`<${Table} columns=${COLUMNS}>${all.slice(0, FIRST_ROWS).map(row)}<//>`}
       ${all.length > FIRST_ROWS && html`

@@ -36,7 +36,7 @@ const KeyRow = ({ entry, parent, isShown, lost, usage }) => html`
     </td>
     <td class="soft"><${Age} time=${entry.time} /></td>
     <td class="soft">${entry.node}${entry.while_up && ", while it is up"}</td>
-    <td class="soft">${!entry.staged && html`<${Receipts} id=${entry.id} />`}</td>
+    <td class="soft">${!entry.staged && html`<${Receipts} id=${entry.id} time=${entry.time} />`}</td>
     <td><${UsageSummary} of=${usage} name=${entry.key} /></td>
   </tr>`;
 
@@ -51,7 +51,7 @@ export function Folder({ query }) {
   const [isShown, setShown] = useState(false), access = useAccess();
   const target = url("v1/folders", { prefix, from: starts.at(-1), preview: isShown && PREVIEW_CHARACTERS + 1 });
   const result = usePoll(() => call(target), [target]), page = result.data, parent = folderOf(prefix);
-  const lostWrite = useLostWrites(prefix, !starts.length && page), usage = usePrefixUsage(prefix);
+  const lostWrite = useLostWrites(prefix, !starts.length && page), usage = usePrefixUsage(prefix, page?.entries.map(entry => entry.id).join() ?? "");
   // The buttons remain while a page loads, so that they keep the focus.
   const [hasTurned, setTurned] = useState(false), isPaged = Boolean(hasTurned || starts.length || page?.next);
   const total = html`

@@ -30,9 +30,12 @@ export function formatAge(time) {
 // Swedish has the order of ISO 8601. The zone matters, because the commands print UTC.
 export const formatTime = time => new Date(time).toLocaleString("sv", { timeZoneName: "short" });
 
-// An invisible character must not hide or reorder text.
-export const withVisibleControls = text => text.replace(/(?![\t\n])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, character =>
-  character === "\r" ? "␍" : `‹U+${character.codePointAt(0).toString(16).toUpperCase().padStart(4, "0")}›`);
+const CONTROL = /(?![\t\n])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
+const EMOJI_OR_CONTROL = new RegExp(`([\\p{RGI_Emoji_ZWJ_Sequence}\\p{RGI_Emoji_Tag_Sequence}])|${CONTROL.source}`, "gv");
+
+// An invisible character must not hide or reorder text. Within an emoji, it has a visible effect.
+export const withVisibleControls = text => text.replace(/[\u200D\u{E007F}]/u.test(text) ? EMOJI_OR_CONTROL : CONTROL, (found, emoji) =>
+  emoji === found ? found : found === "\r" ? "␍" : `‹U+${found.codePointAt(0).toString(16).toUpperCase().padStart(4, "0")}›`);
 
 export const shorten = (text, length = 600) => text.length > length ? `${text.slice(0, length)}…` : text || "(empty)";
 

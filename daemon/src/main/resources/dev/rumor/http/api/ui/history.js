@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { formatTime } from "./format.js";
 import { useAction, usePoll } from "./hooks.js";
 import { Diff, Value } from "./value.js";
-import { Author, Badge, Card, KeyLink, Pending, Problem, html } from "./widgets.js";
+import { Author, Badge, Card, KeyLink, Pending, Problem, Refresh, html } from "./widgets.js";
 
 const PAGE_WRITES = 25;
 
@@ -16,10 +16,11 @@ export function extent({ entries, complete, begins }) {
 export function History({ read, isShown, showsKeys, action, every }) {
   const first = usePoll(() => read({ limit: PAGE_WRITES }), [], { every, until: () => !every });
   const [longer, setLonger] = useState(), paging = useAction(), loaded = longer ?? first.data;
-  const refresh = (longer || !every) && html`<button class="quiet" onClick=${() => { setLonger(); first.reload(); }}>Refresh</button>`;
+  const refresh = (longer || !every) && html`
+    <p><${Refresh} of=${{ at: longer?.at ?? first.at, reload: () => { setLonger(); first.reload(); } }} /></p>`;
   async function loadOlder() {
     const page = await read({ limit: PAGE_WRITES, page: loaded.next });
-    setLonger({ ...page, entries: [...loaded.entries, ...page.entries] });
+    setLonger({ ...page, at: longer?.at ?? first.at, entries: [...loaded.entries, ...page.entries] });
   }
   function item(write, index, writes) {
     const previous = writes.slice(index + 1).find(each => each.key === write.key);
@@ -30,6 +31,7 @@ export function History({ read, isShown, showsKeys, action, every }) {
           <p>
             ${showsKeys && html`<${KeyLink} name=${write.key} />${" "}`}
             ${write.deleted && html`<${Badge} state="deleted" />${" "}`}
+            ${write.revert && html`<${Badge} state="revert" />${" "}`}
             <bdi class=${!write.message && "soft"}>${write.message ?? "No message"}</bdi><br />
             <span class="soft small" title=${write.id}><${Author} of=${write} /> on ${write.node}, <time>${formatTime(write.time)}</time></span>
           </p>

@@ -2,7 +2,7 @@
 import { call, url } from "./api.js";
 import { number, plural } from "./format.js";
 import { usePoll } from "./hooks.js";
-import { Age, Card, Foreign, Listing, Pending, html, link } from "./widgets.js";
+import { Age, Card, Foreign, Listing, Pending, Refresh, html, link } from "./widgets.js";
 
 // Each question goes to all members that have a job or a consumer.
 export const POLL = { every: 10_000, isCostly: true };
@@ -63,7 +63,7 @@ const words = group => [group.name, group.description, group.installed?.message,
 
 export function Jobs({ host }) {
   const result = usePoll(() => call(url("v1/jobs", { host })), [host], POLL), jobs = result.data?.jobs;
-  const aside = html`<p>${jobs && summary(jobs, "job")} <button class="quiet" onClick=${result.reload}>Refresh</button></p>`;
+  const aside = html`<p>${jobs && summary(jobs, "job")}<${Refresh} of=${result} /></p>`;
   return html`
     <${Card} id="jobs" title=${host ? `Jobs of ${host}` : "Jobs"} aside=${aside}>
       <${Pending} of=${result} />

@@ -1,11 +1,14 @@
 // The parts that the views of folders and keys share.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { call, url } from "./api.js";
+import { call, nodeTime, url } from "./api.js";
 import { list, plural, shorten } from "./format.js";
-import { usePoll, useStream } from "./hooks.js";
+import { isOld, usePoll, useStream } from "./hooks.js";
 import { KeyName, html, link } from "./widgets.js";
 
 const RECEIPTS_MS = 5000;
+// Unless a client waits, the hosts confirm a write only after a second or two, so until then a count would mislead.
+const NEW_WRITE_MS = 3000;
+const NEW_WRITE_POLL_MS = 400;
 const MAX_FOLLOWED_BYTES = 4 << 20;
 
 export const folderOf = key => key.slice(0, key.lastIndexOf("/") + 1);
@@ -22,19 +25,21 @@ export function Path({ path, isKey }) {
     </h2>`;
 }
 
-// While the element is on the screen, asks which hosts have stored a write, until all have.
-export function Receipts({ id }) {
+// While the element is on the screen, asks which hosts have stored the write of this `time`, until all have.
+export function Receipts({ id, time }) {
   const element = useRef(), [isVisible, setVisible] = useState(false);
   useLayoutEffect(() => {
     const observer = new IntersectionObserver(changes => setVisible(changes.at(-1).isIntersecting));
     observer.observe(element.current);
     return () => observer.disconnect();
   }, []);
-  const { data, error } = usePoll(() => isVisible ? call(`v1/status/${id}`) : null, [id, isVisible],
-    { every: RECEIPTS_MS, until: receipts => !receipts?.missing.length });
+  const isNew = Math.abs(nodeTime() - Date.parse(time)) < NEW_WRITE_MS;
+  const result = usePoll(() => isVisible ? call(`v1/status/${id}`) : null, [id, isVisible],
+    { every: isNew ? NEW_WRITE_POLL_MS : RECEIPTS_MS, until: receipts => !receipts?.missing.length });
+  const { data, error } = result, isUnknown = error || isOld(result), isMissing = data?.missing.length > 0;
   return html`
-    <span ref=${element} class="hosts ${data?.missing.length ? "warm" : ""}" title=${error?.message}>
-      ${data ? storedBy(data) : error ? "unknown" : "…"}
+    <span ref=${element} class="hosts ${isMissing && !isNew ? "warm" : ""}" title=${error?.message}>
+      ${isUnknown ? "unknown" : !data ? "…" : isMissing && isNew ? "spreading …" : storedBy(data)}
     </span>`;
 }
 

@@ -28,7 +28,7 @@ const facts = entry => ({
   Size: formatSize(entry.size),
   Changed: html`<${Age} time=${entry.time} />`,
   "Written on": entry.while_up ? `${entry.node}, while it is up` : entry.node,
-  "Stored by": !entry.staged && html`<${Receipts} id=${entry.id} />`,
+  "Stored by": !entry.staged && html`<${Receipts} id=${entry.id} time=${entry.time} />`,
   Expires: entry.expires && formatTime(entry.expires),
   Flags: entry.flags,
   Id: html`<code>${entry.id}</code>`,
@@ -92,7 +92,7 @@ export function Key({ query: { name = "" } }) {
         : listing.data && html`<p class="empty">${absence}</p>`}
       <//>
       ${listing.data && access.mayGet(name) && html`
-        <${Usage} key="usage" name=${name} isShown=${isShown} />
+        <${Usage} key="usage" name=${name} write=${entry?.id ?? ""} isShown=${isShown} />
         <${History} key=${stable?.id} every=${historyInterval(stable)} read=${readHistory} isShown=${isShown} action=${revert} />`}`}`;
 }
 

@@ -1,7 +1,7 @@
 // The members as a ring with their connections to this node, or as tiles if a ring has no room for them.
-import { activity, describeMember, pulses } from "./cluster.js";
+import { activity, clusterResult, describeMember, pulses } from "./cluster.js";
 import { plural } from "./format.js";
-import { Badge, Card, Tiles, html } from "./widgets.js";
+import { Badge, Card, Pending, Tiles, html } from "./widgets.js";
 
 const MAX_IN_RING = 72;
 const HIGHLIGHT_MS = 700;
@@ -10,6 +10,7 @@ export function ClusterMap({ cluster }) {
   const { members, records } = cluster;
   return html`
     <${Card} id="map" title="Cluster" aside=${html`<p>${plural(members.length, "member")}, ${plural(records, "record")}</p>`}>
+      <${Pending} of=${clusterResult()} />
       <${members.length > MAX_IN_RING ? Grid : Ring} members=${members} self=${cluster.name} />
     <//>`;
 }

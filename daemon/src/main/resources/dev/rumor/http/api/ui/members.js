@@ -99,9 +99,8 @@ const Evidence = ({ member }) => html`
 export function Member({ query: { name = "" } }) {
   const result = usePoll(() => call(`v1/members/${encodeURIComponent(name)}`), [name]), member = result.data;
   return html`
-    <${Card} id="member" title=${`Member ${name}`}>
-      <${Pending} of=${result} />
-      ${member && html`<${Facts} facts=${facts(member)} />`}
-    <//>
-    ${member && html`<${Evidence} member=${member} />`}`;
+    <${Pending} of=${result} />
+    ${member && html`
+      <${Card} id="member" title=${`Member ${name}`}><${Facts} facts=${facts(member)} /><//>
+      <${Evidence} member=${member} />`}`;
 }

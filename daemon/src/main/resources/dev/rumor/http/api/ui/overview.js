@@ -4,7 +4,7 @@ import { callIfReady, url } from "./api.js";
 import { useCluster } from "./cluster.js";
 import { Findings } from "./findings.js";
 import { extent } from "./history.js";
-import { usePoll } from "./hooks.js";
+import { isCurrent, usePoll } from "./hooks.js";
 import { ClusterMap } from "./map.js";
 import { RolloutList } from "./rollouts.js";
 import { Age, Author, Badge, Card, Foreign, KeyLink, Pending, html, link } from "./widgets.js";
@@ -33,14 +33,14 @@ function Deployments({ result }) {
   return html`
     <${KeyCard} id="deployments" title="Running deployments" wide result=${result} noun="rollouts" view="rollouts">
       ${open?.length ? html`<${RolloutList} rollouts=${open} />`
-        : open && !result.error && html`<p class="empty">No deployment${scope} is running.</p>`}
+        : isCurrent(result) && html`<p class="empty">No deployment${scope} is running.</p>`}
     <//>`;
 }
 
 const writtenKey = (write, k) => [
   k > 0 && ", ",
   html`<${KeyLink} name=${write.key} />`,
-  ["deleted", "lost"].map(state => write[state] && html` <${Badge} state=${state} />`),
+  ["deleted", "revert", "lost"].map(state => write[state] && html` <${Badge} state=${state} />`),
 ];
 
 // `isCut` means that the next page of the history can have further keys of this change.

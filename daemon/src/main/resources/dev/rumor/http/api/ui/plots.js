@@ -60,7 +60,7 @@ export function Spread() {
   }
   return html`
     <${Card} id="spread" wide title="Latest deliveries"
-        aside=${html`<p>records that were broadcast on this node, with a wait for other members</p>`}>
+        aside=${html`<p>records that were broadcast on this node, with a wait for members or consumers</p>`}>
       <${Figure} label="For each of the latest records, the time until each member had stored it" height=${height} paint=${paint} />
     <//>`;
 }

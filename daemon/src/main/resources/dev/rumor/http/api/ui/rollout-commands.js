@@ -22,7 +22,7 @@ const COMMANDS = {
   },
   Abort: { applies: isOpen, style: "danger", isDangerous: true, effect: "All hosts return to the stable values." },
   Undo: {
-    applies: rollout => rollout.state === "completed", style: "danger", isDangerous: true,
+    applies: rollout => rollout.state === "completed" && !rollout.undone, style: "danger", isDangerous: true,
     effect: "All hosts return at once to the values from before this rollout. Keys that it has created are deleted.",
   },
 };

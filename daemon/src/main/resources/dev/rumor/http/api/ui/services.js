@@ -6,15 +6,23 @@ import { Badge, Card, Listing, Pending, Tags, html, link } from "./widgets.js";
 
 const STATUSES = ["critical", "warning", "passing"];
 
+const isStated = check => check.kind === "stated";
+
+// The API calls an instance without a check passing, because clients may use it.
+const statusOf = ({ status, checks }) => status === "passing" && checks.every(isStated) ? "no checks" : status;
+
 const Check = ({ check }) => html`
-  <p><${Badge} state=${check.status} /> ${check.name || check.id}
-    ${check.kind === "stated" && html` <span class="soft">(stated, not checked)</span>`}</p>
+  <p><${Badge} state=${check.status} isUnproven=${isStated(check)} /> ${check.name || check.id}
+    ${isStated(check) && html` <span class="soft">(stated, not checked)</span>`}</p>
   <pre class="soft">${check.output || check.notes}</pre>`;
+
+const counts = ({ critical, warning, passing, unchecked }) =>
+  Object.entries({ critical, warning, passing: passing - unchecked, "with no checks": unchecked });
 
 const serviceRow = service => html`
   <tr key=${service.name}>
     <td><a href=${link("service", { name: service.name })}>${service.name}</a></td>
-    <td>${STATUSES.map(status => service[status] > 0 && html`<${Badge} state=${status} count=${service[status]} />`)}</td>
+    <td>${counts(service).map(([state, count]) => count > 0 && html`<${Badge} state=${state} count=${count} />`)}</td>
   </tr>`;
 
 const failingRow = check => html`
@@ -23,7 +31,7 @@ const failingRow = check => html`
 const instanceRow = instance => html`
   <tr key="${instance.member} ${instance.id}">
     <td>${instance.id} <span class="soft">on</span> ${instance.member} ${instance.external && html`<${Tags} tags=${["external"]} />`}</td>
-    <td><${Badge} state=${instance.status} />${instance.member_absent && html`<${Badge} state="absent" />`}</td>
+    <td><${Badge} state=${statusOf(instance)} isUnproven=${instance.member_absent} />${instance.member_absent && html`<${Badge} state="absent" />`}</td>
     <td class="mono">${instance.address.includes(":") ? `[${instance.address}]` : instance.address}:${instance.port}</td>
     <td><${Tags} tags=${[...instance.tags, ...pairs(instance.meta)]} /></td>
     <td>${instance.checks.map(check => html`<${Check} check=${check} />`)}</td>
@@ -33,7 +41,7 @@ export function Services() {
   const result = usePoll(() => call("v1/health"), []);
   const { services, failing, isolated, truncated } = result.data ?? {};
   return html`
-    ${isolated && html`<p class="notice warm">This node is isolated, so the health can be outdated.</p>`}
+    ${isolated && html`<p class="notice warm stale">This node is isolated, so the health can be outdated.</p>`}
     ${truncated && html`<p class="notice warm">This page lists only 500 services and 500 failing checks.</p>`}
     <${Card} id="services" title="Services">
       <${Pending} of=${result} />
@@ -55,6 +63,6 @@ export function Service({ query: { name = "" } }) {
       <${Pending} of=${result} />
       ${instances && html`
         <${Listing} items=${instances} noun="instance" columns=${["Instance", "Status", "Address", "Tags", "Checks"]}
-          words=${each => [each.id, each.member, each.status, each.address, ...each.tags]} row=${instanceRow} />`}
+          words=${each => [each.id, each.member, statusOf(each), each.address, ...each.tags]} row=${instanceRow} />`}
     <//>`;
 }

@@ -3,7 +3,7 @@ import { useAccess } from "./access.js";
 import { call } from "./api.js";
 import { formatTime, plural } from "./format.js";
 import { usePoll } from "./hooks.js";
-import { Badge, Card, Facts, Foreign, Listing, Pending, html } from "./widgets.js";
+import { Badge, Card, Facts, Foreign, Listing, Pending, Refresh, html } from "./widgets.js";
 
 // The list can have several megabytes.
 const POLL = { every: 30_000 };
@@ -35,7 +35,7 @@ const row = token => html`
 function TokenList() {
   const result = usePoll(readTokens, [], POLL), tokens = result.data;
   const aside = html`
-    <p>${tokens && plural(tokens.length, "token")} <button class="quiet" onClick=${result.reload}>Refresh</button></p>`;
+    <p>${tokens && plural(tokens.length, "token")}<${Refresh} of=${result} /></p>`;
   return html`
     <${Card} id="tokens" title="Tokens" aside=${aside}>
       <${Pending} of=${result} />

@@ -1,12 +1,12 @@
 // The clients that use keys: a summary for each row of a folder, and the details of one key.
 import { useEffect, useState } from "preact/hooks";
-import { call, keyUrl, nodeTime, url } from "./api.js";
+import { call, keyUrl, url } from "./api.js";
 import { list, number, plural, withVisibleControls } from "./format.js";
-import { usePoll } from "./hooks.js";
-import { Age, Badge, Card, Foreign, KeyName, Listing, Pending, html } from "./widgets.js";
+import { isOld, usePoll } from "./hooks.js";
+import { Age, Badge, Card, Foreign, KeyName, Listing, Pending, Refresh, html } from "./widgets.js";
 
 // Each question goes to all members.
-const POLL = { every: 30_000 };
+const POLL = { every: 30_000, isCostly: true };
 const TYPING_MS = 500;
 // The hosts of a stage usually fail for the same reason.
 const MAX_EXPLAINED_HOSTS = 3;
@@ -15,20 +15,21 @@ const KINDS = { read: "has read", poll: "polls", watch: "watches", command: "wat
 const hasFailed = client => client?.command?.state === "failed";
 const canHaveMore = host => host.state !== "complete" || host.truncated;
 
-// One question for all rows. It waits until the user has stopped typing the prefix.
-export function usePrefixUsage(prefix) {
+// One question for all rows. It waits until the user has stopped typing the prefix. `version` changes with the values.
+export function usePrefixUsage(prefix, version) {
   const [settled, setSettled] = useState(prefix);
   useEffect(() => {
     const timer = setTimeout(() => setSettled(prefix), TYPING_MS);
     return () => clearTimeout(timer);
   }, [prefix]);
-  const result = usePoll(() => call(url("v1/usage", { prefix: settled })), [settled], POLL);
+  const result = usePoll(() => call(url("v1/usage", { prefix: settled })), [settled], { ...POLL, version });
   return prefix.startsWith(settled) ? result : {};
 }
 
 // `name` is a key or a folder that the answer covers.
-export function UsageSummary({ of: { data, error }, name, isFolder }) {
-  if (error || !data) return html`<span class="usage soft" title=${error?.message}>${error ? "unknown" : "…"}</span>`;
+export function UsageSummary({ of, of: { data, error }, name, isFolder }) {
+  const isUnknown = error || isOld(of);
+  if (isUnknown || !data) return html`<span class="usage soft" title=${error?.message}>${isUnknown ? "unknown" : "…"}</span>`;
   const uses = ({ key, prefix }) => key === name || prefix && name.startsWith(key) || isFolder && key.startsWith(name);
   const users = data.hosts.filter(host => host.clients.some(uses));
   const failed = users.filter(host => host.clients.some(client => uses(client) && hasFailed(client)));
@@ -62,7 +63,16 @@ const Failure = ({ command, isShown }) => html`
 
 const scope = ({ key, prefix }) => !prefix ? "this key" : key ? html`the prefix <${KeyName} name=${key} />` : "all keys";
 
-const clientRow = ({ host, client, client: { command } }, isShown) => html`
+// A host compares its clients with its own value, which can differ from that of the page. Of a watcher, it knows only
+// what it has sent: the program can be frozen, or can refuse the value.
+function receivedState({ received, write, kind, command }, shownWrite) {
+  if (!["current", "staged"].includes(received)) return received;
+  if (write !== shownWrite) return "other value";
+  const isConfirmed = command ? command.state === "applied" : kind !== "watch";
+  return isConfirmed || received === "staged" ? received : "sent";
+}
+
+const clientRow = ({ host, client, client: { command }, received }, isShown) => html`
   <tr>
     <td>${host.name}</td>
     <td>
@@ -71,8 +81,9 @@ const clientRow = ({ host, client, client: { command } }, isShown) => html`
         ${KINDS[client.kind]} ${scope(client)}${["read", "poll"].includes(client.kind) && html`, <${Age} time=${client.last_read} />`}
       </p>
     </td>
-    <td><${Badge} state=${client.received} /><p class="soft mono">${client.write}</p></td>
-    <td>${command && html`<${Badge} state=${command.state} /><p class="soft mono"><${Foreign} text=${command.program} /></p>`}</td>
+    <td><${Badge} state=${received} /><p class="soft mono">${client.write}</p></td>
+    <td>${command && html`
+      <${Badge} state=${command.state} isUnproven=${!["current", "staged"].includes(received)} /><p class="soft mono"><${Foreign} text=${command.program} /></p>`}</td>
   </tr>
   ${command?.reason && html`<${Failure} command=${command} isShown=${isShown} />`}`;
 
@@ -82,26 +93,25 @@ const unknownRow = ({ host }) => html`
     <td colspan="3"><${Badge} state="unknown" /> ${host.reason || "the member has more clients than fit into its answer"}</td>
   </tr>`;
 
-function Users({ hosts, isShown }) {
-  const known = hosts.flatMap(host => host.clients.map(client => ({ host, client })));
+function Users({ hosts, write, isShown }) {
+  const known = hosts.flatMap(host => host.clients.map(client => ({ host, client, received: receivedState(client, write) })));
   const rows = [...known.sort((a, b) => hasFailed(b.client) - hasFailed(a.client)), ...hosts.filter(canHaveMore).map(host => ({ host }))];
   if (!rows.length) return html`<p class="empty">No program has used this key in the last 30 days.</p>`;
   const others = hosts.filter(host => !host.clients.length && !canHaveMore(host)).map(host => host.name);
-  const words = ({ host, client }) => [host.name, ...client ? [client.name, client.received, client.command?.state] : ["unknown"]];
+  const words = ({ host, client, received }) => [host.name, ...client ? [client.name, received, client.command?.state] : ["unknown"]];
   return html`
     <${Listing} items=${rows} noun="client" columns=${["Host", "Client", "Received", "Command"]} words=${words}
       row=${each => each.client ? clientRow(each, isShown) : unknownRow(each)} />
     ${others.length > 0 && html`<p class="soft small">Not used on ${list(others)}.</p>`}`;
 }
 
-export function Usage({ name, isShown }) {
-  const result = usePoll(async () => ({ ...await call(keyUrl("usage", name)), time: new Date(nodeTime()).toISOString() }), [name], POLL);
-  const aside = html`
-    <p>${result.data && html`asked <${Age} time=${result.data.time} />`} <button class="quiet" onClick=${result.reload}>Ask again</button></p>`;
+// `write` is the id of the value that the page shows; empty if the key does not exist.
+export function Usage({ name, write, isShown }) {
+  const result = usePoll(() => call(keyUrl("usage", name)), [name], { ...POLL, version: write });
   return html`
-    <${Card} id="usage" title="Used by" aside=${aside}>
+    <${Card} id="usage" title="Used by" aside=${html`<p><${Refresh} of=${result} label="Ask again" /></p>`}>
       <${Pending} of=${result} />
-      ${result.data && html`<${Users} hosts=${result.data.hosts} isShown=${isShown} />`}
+      ${result.data && html`<${Users} hosts=${result.data.hosts} write=${write} isShown=${isShown} />`}
     <//>`;
 }
 

@@ -3,8 +3,8 @@ import htm from "htm";
 import { h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { url } from "./api.js";
-import { formatAge, formatTime, number, plural, withVisibleControls } from "./format.js";
-import { useAction, useFocus } from "./hooks.js";
+import { formatAge, formatDuration, formatTime, number, plural, withVisibleControls } from "./format.js";
+import { isOld, useAction, useClock, useFocus } from "./hooks.js";
 
 const PAGE_ROWS = 100;
 
@@ -13,7 +13,7 @@ const TONES = {
   tested: "good", applied: "good", current: "good", active: "good",
   running: "new", soaking: "new", staged: "new", joining: "new", pending: "new",
   warning: "warm", paused: "warm", silent: "warm", behind: "warm", suspected: "warm", broken: "warm", unknown: "warm",
-  untested: "warm", outdated: "warm", orphaned: "warm",
+  untested: "warm", "other value": "warm", outdated: "warm", orphaned: "warm",
   critical: "bad", failed: "bad", absent: "bad", deleted: "bad", lost: "bad", revoked: "bad",
 };
 const SYMBOLS = { good: "✓", new: "◐", warm: "?", bad: "✕", soft: "○" };
@@ -39,7 +39,8 @@ export const Foreign = ({ text }) => html`<bdi>${withVisibleControls(text)}</bdi
 
 export const KeyLink = ({ name, label }) => html`<a href=${link("key", { name })}><${KeyName} name=${label || name} /></a>`;
 
-export const Badge = ({ state, count }) => html`<span class="badge ${tone(state)}">${count} ${state}</span>`;
+// `isUnproven` keeps a success from being green.
+export const Badge = ({ state, count, isUnproven }) => html`<span class="badge ${isUnproven && tone(state) === "good" ? "soft" : tone(state)}">${count} ${state}</span>`;
 
 export const Tags = ({ tags }) => tags.map(tag => html`<span class="badge soft">${tag}</span>`);
 
@@ -49,7 +50,7 @@ export const Author = ({ of }) => of.author
   ? html`<bdi>${of.author}</bdi>${!of.author_verified && html`<span class="soft"> (unverified)</span>`}`
   : html`<span class="soft">unknown author</span>`;
 
-export const Problem = ({ error, children }) => error && html`<p class="notice bad" role="alert">${withVisibleControls(error.message)}${children}</p>`;
+export const Problem = ({ error }) => error && html`<p class="notice bad" role="alert">${withVisibleControls(error.message)}</p>`;
 
 export const Outcome = ({ text }) => text && html`<p id="outcome" class="notice good" role="status">${text}</p>`;
 
@@ -60,10 +61,31 @@ export function Conflict({ children }) {
   return html`<p ref=${notice} class="notice bad" role="alert" tabindex="-1">Conflict: ${children}</p>`;
 }
 
-// The error of a `usePoll`, or that it has no result yet.
-export const Pending = ({ of }) => of.error
-  ? html`<${Problem} error=${of.error}>${of.data !== undefined && html`<br />This is the last known state.`}<//>`
-  : of.data === undefined && html`<p class="empty loading">Loading …</p>`;
+const ageOf = result => `${formatDuration(Math.max(1000, Math.abs(Date.now() - result.at))).replace(/\.\d/, "")} ago`;
+
+/**
+ * Says why data is missing or not current. The class `stale` takes the green from the parent of this element.
+ *
+ * @param {{ of: import("./hooks.js").Result }} props
+ */
+export function Pending({ of }) {
+  useClock();
+  const age = of.data !== undefined && `This is the last known state, from ${ageOf(of)}.`;
+  if (of.error) return html`<p class="notice bad stale" role="alert">${withVisibleControls(of.error.message)}${age && html`<br />${age}`}</p>`;
+  if (!age) return html`<p class="empty loading">Loading …</p>`;
+  if (isOld(of)) return html`<p class="notice warm stale">${age}</p>`;
+  return of.isSuperseded && html`<p class="stale gone">This is the state before the latest change.</p>`;
+}
+
+/**
+ * The age of data that is loaded rarely, and the button that loads it now.
+ *
+ * @param {{ of: import("./hooks.js").Result & { reload: () => void }, label?: string }} props
+ */
+export function Refresh({ of, label = "Refresh" }) {
+  useClock();
+  return html`${of.at && html`<span class="age">asked ${ageOf(of)}</span>`} <button class="quiet" onClick=${of.reload}>${label}</button>`;
+}
 
 export const Field = ({ label, onValue, ...input }) => html`
   <label class="field">

@@ -27,6 +27,7 @@ final class HistoryRows {
     private static final int REPEAT = 16;
     private static final int REPEATED_PAST = 32;
     private static final int LATE = 64;
+    private static final int REVERT = 128;
 
     // The lengths of values follow these two numbers.
     private static final int DELETED = 0;
@@ -130,6 +131,7 @@ final class HistoryRows {
                 | (revision.past() == Revision.Past.REPEATED ? REPEATED_PAST : 0)
                 | (revision.isRepeat() ? REPEAT : 0)
                 | (revision.isLate() ? LATE : 0)
+                | (revision.isRevert() ? REVERT : 0)
                 | (revision.isOfRollout() ? OF_ROLLOUT : 0)
                 | (revision.hasUnknownEnd() ? UNKNOWN_END : 0);
         row.number(bits)
@@ -164,7 +166,8 @@ final class HistoryRows {
                             row.number(),
                             (bits & UNKNOWN_END) != 0,
                             (bits & REPEAT) != 0,
-                            (bits & LATE) != 0));
+                            (bits & LATE) != 0,
+                            (bits & REVERT) != 0));
         }
         return revisions;
     }

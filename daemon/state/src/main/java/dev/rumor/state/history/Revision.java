@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param hasUnknownEnd whether a comparison has deleted the value. It does not name the writes that have followed
 /// @param isRepeat whether the revision before it is known to have the [same value][#hasSameValue]
 /// @param isLate whether the write may have restored a deleted key
+/// @param isRevert whether a revert or an undo has made the write; false in the history of releases before 0.8
 public record Revision(
         WriteVersion version,
         long millis,
@@ -31,7 +32,8 @@ public record Revision(
         long earlier,
         boolean hasUnknownEnd,
         boolean isRepeat,
-        boolean isLate) {
+        boolean isLate,
+        boolean isRevert) {
 
     /// An expiry and the time of its write come from two readings of a clock, so equal TTLs can differ slightly.
     private static final long TTL_TOLERANCE_MILLIS = 1_000;
@@ -66,7 +68,8 @@ public record Revision(
                 seen.isEmpty() ? change.seen().upTo() : seen.getFirst().timestamp(),
                 false,
                 false,
-                false);
+                false,
+                change.attributes().isRevert());
     }
 
     static Revision of(KeyEntry entry) {
@@ -83,7 +86,8 @@ public record Revision(
                 0,
                 false,
                 false,
-                false);
+                false,
+                entry.attributes().isRevert());
     }
 
     /// A tombstone with a lifetime is a value that has ended.
@@ -189,7 +193,8 @@ public record Revision(
                 informed.earlier,
                 hasUnknownEnd || later.hasUnknownEnd || isDeletion() != later.isDeletion(),
                 isRepeat && (!isDeletion() || later.isDeletion()),
-                isLate || later.isLate);
+                isLate || later.isLate,
+                isRevert || later.isRevert);
     }
 
     Revision withoutValue() {
@@ -231,7 +236,8 @@ public record Revision(
                 newEarlier,
                 hasUnknownEnd,
                 repeats,
-                late);
+                late,
+                isRevert);
     }
 
     /// Whether the next write has replaced this one without knowing it. As for the conflicts of watchers, nothing

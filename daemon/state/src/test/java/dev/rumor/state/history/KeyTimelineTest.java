@@ -27,6 +27,7 @@ class KeyTimelineTest {
                 earlier,
                 false,
                 false,
+                false,
                 false);
     }
 

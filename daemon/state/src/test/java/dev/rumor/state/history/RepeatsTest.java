@@ -161,6 +161,7 @@ class RepeatsTest {
                 replaced,
                 false,
                 false,
+                false,
                 false);
     }
 }

@@ -206,10 +206,12 @@ final class Model {
         count("results " + result.state().label());
         result.reply().ifPresent(_ -> count("replies"));
         Predicate<Consumer> explains = switch (result.state()) {
-            case HANDLED -> hasReported(answer, each -> isOutcome(each, Outcome.Kind.HANDLED, result));
-            case FAILED -> hasReported(answer, each -> isOutcome(each, Outcome.Kind.FAILED, result));
-            case SKIPPED -> hasReported(answer, each -> isOutcome(each, Outcome.Kind.SKIPPED, result));
-            case LOST -> hasReported(answer, Delivery::isGap);
+            case HANDLED -> hasReported(answer, result, each -> isOutcome(each, Outcome.Kind.HANDLED, result));
+            case FAILED ->
+                hasReported(answer, result, each -> isOutcome(each, Outcome.Kind.FAILED, result))
+                        .or(wasRemovedWhileRetrying(answer, result));
+            case SKIPPED -> hasReported(answer, result, each -> isOutcome(each, Outcome.Kind.SKIPPED, result));
+            case LOST -> hasReported(answer, result, Delivery::isGap);
             case REMOVED -> consumer -> consumer.removalRequested < answer.time();
             default -> _ -> true;
         };
@@ -224,12 +226,24 @@ final class Model {
                 answer.time());
     }
 
-    private static Predicate<Consumer> hasReported(Answer answer, Predicate<Delivery> isExpected) {
-        return consumer -> consumer.removalConfirmed > answer.requested()
+    private static Predicate<Consumer> hasReported(
+            Answer answer, ConsumerResult result, Predicate<Delivery> isExpected) {
+        // Only a wait ignores the failures of a removed consumer.
+        return consumer -> (consumer.removalConfirmed > answer.requested()
+                        || !answer.isWait() && result.state() != ConsumerResult.State.HANDLED)
                 && consumer.deliveries.stream()
                         .filter(each -> each.acknowledged < answer.time())
                         .filter(each -> each.covers(answer.handling().id()))
                         .anyMatch(isExpected);
+    }
+
+    /// [Handler] gives these reasons for an attempt that it will repeat.
+    private static Predicate<Consumer> wasRemovedWhileRetrying(Answer answer, ConsumerResult result) {
+        return consumer -> !answer.isWait()
+                && consumer.removalRequested < answer.time()
+                && result.description().matches("failed: (busy|exit code 2)")
+                && consumer.deliveries.stream()
+                        .anyMatch(each -> each.covers(answer.handling().id()));
     }
 
     private static boolean isOutcome(Delivery delivery, Outcome.Kind kind, ConsumerResult result) {
