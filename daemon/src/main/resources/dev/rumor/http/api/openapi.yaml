@@ -2275,8 +2275,8 @@ components:
       in: header
       description: |
         The `ETag` of the current value, a list that contains it, or `*` for any value. A weak tag never matches. If the
-        key has another value, or does not exist, it is not changed. The node checks this against its own memory:
-        another node can still write the key at the same time.
+        key has another value, or does not exist, it is not changed. Each condition of a write needs a majority of the
+        members, or the status is 503. Another node can still write the key at the same time.
       schema: { type: string }
     topic:
       name: topic
