@@ -4,6 +4,7 @@ import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.internal.ClientAccess;
+import dev.rumor.client.internal.DowngradeGuard;
 import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.Token;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -60,7 +61,7 @@ final class ClientMethods implements ClientAccess {
     }
 
     @Override
-    public Credentials localCredentials(Supplier<List<Token>> tokens) {
-        return Credentials.local(tokens);
+    public Credentials localCredentials(Supplier<List<Token>> tokens, DowngradeGuard guard) {
+        return Credentials.local(tokens, guard);
     }
 }

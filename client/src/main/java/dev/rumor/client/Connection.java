@@ -113,6 +113,7 @@ final class Connection implements AutoCloseable {
         if (local.isEmpty()) {
             return open(address, new InetSocketAddress(host, address.port()), options, true);
         }
+        options.credentials().connectedSecurely(address);
         return new Connection(address, options.timeout(), local.get(), local.get());
     }
 
@@ -128,6 +129,7 @@ final class Connection implements AutoCloseable {
             if (options.credentials() != null && options.credentials().appliesTo(address)) {
                 socket.setSoTimeout(timeoutMillis);
                 data = TlsSocket.open(socket, options.credentials());
+                options.credentials().connectedSecurely(address);
             }
             data.getOutputStream().write(PREFACE);
             return new Connection(address, options.timeout(), socket, data);
@@ -139,7 +141,11 @@ final class Connection implements AutoCloseable {
             }
             if (e instanceof TlsSocket.NotEncryptedException
                     && options.credentials().isLocal()) {
-                // The token belongs to another node, or to an earlier daemon with the same port.
+                Optional<String> objection = options.credentials().objectionToPlain(address);
+                if (objection.isPresent()) {
+                    throw new IOException(e.getMessage() + "; " + objection.get(), e);
+                }
+                // The token belongs to another host, or its user has since started a daemon without security.
                 return open(address, target, ConnectOptions.of(options.timeout()), false);
             }
             throw e;

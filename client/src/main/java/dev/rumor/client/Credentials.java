@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.DowngradeGuard;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Token;
@@ -37,23 +38,26 @@ public final class Credentials {
     }
 
     private final Source source;
-    private final boolean isLocal;
+
+    /// Null unless the client uses local tokens.
+    private final DowngradeGuard guard;
+
     private final Supplier<List<Address>> localNodes;
 
-    private Credentials(Source source, boolean isLocal) {
-        this(source, isLocal, List::of);
+    private Credentials(Source source, DowngradeGuard guard) {
+        this(source, guard, List::of);
     }
 
-    private Credentials(Source source, boolean isLocal, Supplier<List<Address>> localNodes) {
+    private Credentials(Source source, DowngradeGuard guard, Supplier<List<Address>> localNodes) {
         this.source = source;
-        this.isLocal = isLocal;
+        this.guard = guard;
         this.localNodes = localNodes;
     }
 
     /// @param file the output of `rumor token`, or the file `local.token` in the data directory of the node
     public static Credentials token(Path file) {
         Arguments.required(file, "file");
-        return new Credentials(() -> new Loaded(List.of(Token.read(file)), null, null), false);
+        return new Credentials(() -> new Loaded(List.of(Token.read(file)), null, null), null);
     }
 
     /// All files have the PEM format.
@@ -64,7 +68,7 @@ public final class Credentials {
         Arguments.required(certificate, "certificate");
         Arguments.required(key, "key");
         Arguments.required(authorities, "authorities");
-        return new Credentials(() -> readCertificate(certificate, key, authorities), false);
+        return new Credentials(() -> readCertificate(certificate, key, authorities), null);
     }
 
     private static Loaded readCertificate(Path certificate, Path key, Path authorities) throws IOException {
@@ -78,15 +82,15 @@ public final class Credentials {
     }
 
     /// The tokens of the nodes on this host, which are searched for each connection, because a new data directory has a
-    /// new token. They are optional, so the client also connects to nodes without security.
-    static Credentials local(Supplier<List<Token>> tokens) {
-        return new Credentials(() -> new Loaded(tokens.get(), null, null), true);
+    /// new token. The guard decides whether the client also connects to nodes without security.
+    static Credentials local(Supplier<List<Token>> tokens, DowngradeGuard guard) {
+        return new Credentials(() -> new Loaded(tokens.get(), null, null), guard);
     }
 
     /// For the command line: after a lost connection, watches, subscriptions and consumers also try these nodes. So
     /// they follow a daemon on this host that has restarted with another address.
     public Credentials following(Supplier<List<Address>> nodes) {
-        return new Credentials(source, isLocal, Arguments.required(nodes, "nodes"));
+        return new Credentials(source, guard, Arguments.required(nodes, "nodes"));
     }
 
     List<Address> localNodes() {
@@ -94,18 +98,31 @@ public final class Credentials {
     }
 
     boolean isLocal() {
-        return isLocal;
+        return guard != null;
     }
 
-    /// Local tokens apply only to the ports of their nodes.
-    boolean appliesTo(Address address) {
-        return !isLocal || !tokensOfPort(address.port()).isEmpty();
+    /// Only for local tokens.
+    Optional<String> objectionToPlain(Address address) throws IOException {
+        return guard.objection(address);
+    }
+
+    void connectedSecurely(Address address) {
+        if (isLocal()) {
+            guard.remember(tokensOfPort(address.port()));
+        }
+    }
+
+    /// Local tokens apply to the ports of their nodes, and wherever the client needs security.
+    boolean appliesTo(Address address) throws IOException {
+        return !isLocal()
+                || !tokensOfPort(address.port()).isEmpty()
+                || objectionToPlain(address).isPresent();
     }
 
     /// The file of the local token whose node has this address on this host. Empty if several tokens name the port,
     /// because only a handshake shows which of their nodes has it.
     Optional<Path> localTokenOf(Address address, InetAddress resolved) throws IOException {
-        List<Token> tokens = isLocal ? tokensOfPort(address.port()) : List.of();
+        List<Token> tokens = isLocal() ? tokensOfPort(address.port()) : List.of();
         if (tokens.size() != 1) {
             return Optional.empty();
         }

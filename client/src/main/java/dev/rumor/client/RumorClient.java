@@ -9,6 +9,7 @@ import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.consumers.ValueWatch;
 import dev.rumor.client.internal.ClientEnvironment;
 import dev.rumor.client.internal.Contents;
+import dev.rumor.client.internal.DowngradeGuard;
 import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.OriginVerification;
@@ -155,8 +156,9 @@ public final class RumorClient implements AutoCloseable {
     public static RumorClient connect(Map<String, String> variables) {
         Library.checkProtobuf();
         var environment = new ClientEnvironment(Map.copyOf(Arguments.required(variables, "variables")), Map.of());
+        var guard = new DowngradeGuard(environment.variables(), environment::nodes);
         var options = new ConnectOptions(
-                Duration.ofSeconds(10), environment.credentials().following(environment::localDaemon));
+                Duration.ofSeconds(10), environment.credentials(guard).following(environment::localDaemon));
         RumorException last = null;
         for (Address each : environment.nodes()) {
             try {

@@ -64,9 +64,6 @@ final class TlsSocket {
     /// @throws RumorException if the node refuses the credentials
     static Socket open(Socket socket, Credentials credentials) throws IOException {
         Credentials.Loaded loaded = credentials.load();
-        if (credentials.isLocal() && loaded.tokens().isEmpty()) {
-            throw new IOException("its local token was deleted");
-        }
         // TLS sends a host name without encryption, but not an IP address.
         String host = socket.getInetAddress().getHostAddress();
         SSLSocket encrypted = (SSLSocket)
@@ -76,6 +73,11 @@ final class TlsSocket {
             encrypted.startHandshake();
         } catch (SSLException | SocketException e) {
             throw new NotEncryptedException(e);
+        }
+        if (credentials.isLocal() && loaded.tokens().isEmpty()) {
+            throw RumorException.of(
+                    ErrorCode.DENIED,
+                    "this node needs credentials: use --token-file, or set RUMOR_DATA_DIR to its data directory");
         }
         try {
             authenticate(encrypted, loaded);

@@ -56,5 +56,5 @@ public interface ClientAccess {
     /// Call it before [WatchReporter#openJob].
     void setProcess(WatchReporter reporter, ClientProcess process);
 
-    Credentials localCredentials(Supplier<List<Token>> tokens);
+    Credentials localCredentials(Supplier<List<Token>> tokens, DowngradeGuard guard);
 }

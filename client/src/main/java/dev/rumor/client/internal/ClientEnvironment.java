@@ -40,7 +40,7 @@ public record ClientEnvironment(Map<String, String> variables, Map<String, Strin
     }
 
     /// @throws IllegalArgumentException with a sentence for the user if the values contradict each other
-    public Credentials credentials() {
+    public Credentials credentials(DowngradeGuard guard) {
         boolean hasToken = !file(TOKEN).isEmpty();
         List<String> files = List.of(file(CERTIFICATE), file(KEY), file(AUTHORITY));
         if (!String.join("", files).isEmpty()) {
@@ -54,7 +54,7 @@ public record ClientEnvironment(Map<String, String> variables, Map<String, Strin
         if (hasToken) {
             return Credentials.token(UserText.path(file(TOKEN)));
         }
-        return ACCESS.localCredentials(() -> LocalTokens.find(variables));
+        return ACCESS.localCredentials(() -> LocalTokens.find(variables), guard);
     }
 
     /// Contains at least one address.

@@ -2,7 +2,6 @@ package dev.rumor.node;
 
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.client.Address;
-import dev.rumor.client.security.Token;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.host.FeatureFigures;
 import dev.rumor.host.KeyMemory;
@@ -123,10 +122,6 @@ final class StartedNode {
         try {
             NodeConfig named =
                     config.with(NodeSettings.NAME, NodeFiles.nodeName(directory.path(), directory.name(), config));
-            if (!config.isSecured()) {
-                // Otherwise, commands on this host would first try to connect with TLS.
-                Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
-            }
             SqliteLibrary.load(directory.path());
             DirectoryMigration.run(
                     directory.path(), options, config.keys().history().limits(), config.mustJoin());
@@ -146,6 +141,10 @@ final class StartedNode {
             NodeObserver observer,
             UnaryOperator<Settings> adjust)
             throws IOException {
+        var marks = new PortMarks(System.getenv(), config.dataDir(), LoggerFactory.getLogger("rumor." + config.name()));
+        if (config.isSecured() && config.dataDir().isPresent()) {
+            marks.secureDirectory();
+        }
         NodeSecurity security = config.isSecured() ? NodeSecurity.open(config.security()) : null;
         NodeSignatures signatures =
                 security == null ? null : new NodeSignatures(security, config.get(NodeSettings.CLUSTER));
@@ -159,8 +158,14 @@ final class StartedNode {
                 config.dataDir(),
                 observer,
                 store,
-                bound -> new ProtocolNode(
-                        adjust.apply(config.settings(bound)), randomGenerator(), signatures, MemberDetails.of(config)));
+                bound -> {
+                    marks.portOpened(bound.getPort(), config.isSecured());
+                    return new ProtocolNode(
+                            adjust.apply(config.settings(bound)),
+                            randomGenerator(),
+                            signatures,
+                            MemberDetails.of(config));
+                });
         return NodeAssembly.start(new NodeAssembly.Options(
                 options,
                 config.maxPayload(),

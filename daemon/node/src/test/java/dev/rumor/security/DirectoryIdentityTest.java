@@ -1,6 +1,5 @@
 package dev.rumor.security;
 
-import static dev.rumor.client.internal.ClientAccess.ACCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -132,7 +131,7 @@ class DirectoryIdentityTest extends SecuredNodes {
     void aReaderWithLocalTokensContinuesAtTheNewDirectory() throws IOException {
         Rumor before = start("n1", "old", Map.of()).ready().join();
         List<Token> tokens = new ArrayList<>(List.of(Token.read(file("old").resolve(Token.LOCAL_FILE))));
-        ConnectOptions options = new ConnectOptions(TIMEOUT, ACCESS.localCredentials(() -> List.copyOf(tokens)));
+        ConnectOptions options = new ConnectOptions(TIMEOUT, localCredentials(() -> List.copyOf(tokens)));
         Subscription reader =
                 closeLater(Subscription.open(ReadOptions.now(), List.of(before.address()), options, null));
         before.close();

@@ -1,6 +1,5 @@
 package dev.rumor.security;
 
-import static dev.rumor.client.internal.ClientAccess.ACCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -58,7 +57,7 @@ class LocalSocketTest extends SecuredNodes {
     }
 
     private Credentials local() {
-        return ACCESS.localCredentials(() -> List.of(token));
+        return localCredentials(() -> List.of(token));
     }
 
     private ServerSocketChannel replaceSocket() throws IOException {
@@ -100,7 +99,7 @@ class LocalSocketTest extends SecuredNodes {
 
         assertThat(logOfChange(connect(node, Credentials.token(token.file().orElseThrow()))))
                 .contains("127.0.0.1:");
-        assertThat(logOfChange(connect(node, ACCESS.localCredentials(() -> List.of(token, other)))))
+        assertThat(logOfChange(connect(node, localCredentials(() -> List.of(token, other)))))
                 .contains("127.0.0.1:");
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.security;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.internal.DowngradeGuard;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -134,6 +137,11 @@ abstract class SecuredNodes {
                                 && each.members().size() == nodes.all().size()
                                 && each.members().stream()
                                         .allMatch(member -> member.state().equals("active"))));
+    }
+
+    Credentials localCredentials(Supplier<List<Token>> tokens) {
+        return ACCESS.localCredentials(
+                tokens, new DowngradeGuard(Map.of("RUMOR_DATA_DIR", directory.toString()), List::of));
     }
 
     static NodeSecurity security(Rumor node) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,14 @@ class SystemdIT {
     }
 
     @Test
+    void noJobStartsBeforeTheHostHasASecret() throws IOException {
+        for (String each : List.of("rumor-apply", "rumor-files@", "rumor-watch@")) {
+            assertThat(Checkout.read("deploy/systemd/" + each + ".service"))
+                    .contains("\nExecStartPre=-rumor init /etc/rumor\n");
+        }
+    }
+
+    @Test
     void theServiceIsSandboxed() throws IOException {
         assertThat(ExternalTool.required("systemd-analyze")
                         .run(
@@ -56,7 +65,7 @@ class SystemdIT {
         Path file = directory.resolve(name);
         Files.writeString(
                 file,
-                unit.replaceAll("(ExecStart=|ExecStartPre=\\+)rumor ", "$1" + Checkout.ROOT.resolve("rumor") + " "));
+                unit.replaceAll("(ExecStart=|ExecStartPre=[-+])rumor ", "$1" + Checkout.ROOT.resolve("rumor") + " "));
         return file.toString();
     }
 }

@@ -7,6 +7,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.internal.ClientEnvironment;
+import dev.rumor.client.internal.DowngradeGuard;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.UserText;
 import java.net.ConnectException;
@@ -44,6 +45,7 @@ public final class NodeOptions {
 
     private Duration timeout;
     private final CredentialOptions credentials = new CredentialOptions(System.getenv());
+    private final DowngradeGuard guard = new DowngradeGuard(System.getenv(), this::addresses);
     private CommandSpec spec;
 
     /// Adds these options after the command's own options.
@@ -131,7 +133,7 @@ public final class NodeOptions {
     public ConnectOptions options() {
         try {
             return new ConnectOptions(
-                    timeout, credentials.values().credentials().following(this::localAddresses));
+                    timeout, credentials.values().credentials(guard).following(this::localAddresses));
         } catch (IllegalArgumentException invalid) {
             throw new ParameterException(spec.commandLine(), invalid.getMessage());
         }
