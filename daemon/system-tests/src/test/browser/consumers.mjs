@@ -80,7 +80,7 @@ await open(url, { viewport }, async page => {
   const common = { name: "purge", topics: ["cache.*"], needs_attention: true, temporary: true, lag: 1 };
   const consumers = [
     { ...common, host: "web-1", state: "failing", description: "failing: exit code 1 (no cache) (1 of 8 processes)", processes: 8, processes_in_state: 1 },
-    { ...common, host: "web-2", state: "stuck", description: "behind by 2 min", temporary: false, lag: 86, warning: "a name protects little" },
+    { ...common, host: "web-2", state: "stuck", description: "behind by 2 min", temporary: false, lag: 86 },
     { ...common, host: "web-3", state: "unknown", description: "unknown: its daemon has left, and may be restarting", needs_attention: false, lag: undefined },
   ];
   await page.route(/v1\/consumers/, route => route.fulfill({ json: { consumers } }));
@@ -88,7 +88,7 @@ await open(url, { viewport }, async page => {
   await shows(page, "#consumers", "3 consumers, 2 need attention, 1 unknown");
   assert.deepEqual((await cells(page, 2)).map(text => text.includes("temporary")), [true, false, true]);
   assert.deepEqual((await cells(page, 4)).map(text => text.replace(/\s+/g, " ").trim()),
-    ["failing (1 of 8 processes)", "behind by 2 min a name protects little", consumers[2].description]);
+    ["failing (1 of 8 processes)", "behind by 2 min", consumers[2].description]);
   await page.screenshot({ path: `${screenshots}/consumers-temporary.png` });
 });
 

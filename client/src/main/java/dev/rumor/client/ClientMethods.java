@@ -5,8 +5,8 @@ import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.internal.ClientAccess;
 import dev.rumor.client.internal.DowngradeGuard;
-import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientReply.AnsweredCase;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -35,7 +35,7 @@ final class ClientMethods implements ClientAccess {
             RumorClient client,
             ConsumerOptions options,
             ClientProcess process,
-            OriginVerification origins,
+            TrustedOrigins origins,
             Consumer<String> log) {
         return client.consume(options, process, origins, log);
     }
@@ -43,7 +43,7 @@ final class ClientMethods implements ClientAccess {
     @Override
     public Subscription subscribe(
             ReadOptions options,
-            OriginVerification origins,
+            TrustedOrigins origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {

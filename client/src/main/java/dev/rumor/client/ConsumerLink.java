@@ -4,7 +4,7 @@ import dev.rumor.client.consumers.Acknowledger;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.ReadEvents;
-import dev.rumor.client.security.OriginVerification;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -68,21 +68,20 @@ final class ConsumerLink implements AutoCloseable {
             ClientProcess process,
             boolean resumes,
             ContactChanges contact,
-            OriginVerification origins) {
+            TrustedOrigins origins) {
         this.connection = connection;
         this.contact = contact;
         this.position = new CursorTracker(options.from());
         connection.standFor(process);
-        connection.requireSupport(origins.trusted());
+        connection.requireSupport(origins);
 
         connection.start(ClientRequest.newBuilder()
                 .setRead(ConsumerMessages.toProtobuf(options, process, number, resumes)
                         .setCursorSuffixes(true)
-                        .addAllOrigins(origins.trusted().all())));
-        ClientReply first = connection.next(ClientReply.AnsweredCase.READ, true, reply -> reply);
+                        .addAllOrigins(origins.all())));
+        ClientReply first = connection.next(ClientReply.AnsweredCase.READ, true, RecordReader::checkOrigins);
         receivedBytes = first.getSerializedSize();
         load(first);
-        origins.warn(first.getRead().getWarning());
 
         long owner = process.isTemporary() ? process.id() : 0;
         acknowledger = new Acknowledger(

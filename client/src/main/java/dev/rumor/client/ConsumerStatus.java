@@ -84,11 +84,6 @@ public final class ConsumerStatus extends WrappedResult<ConsumersReply.Status> {
         return content.getDescription();
     }
 
-    /// A problem of the senders that the consumer trusts.
-    public Optional<String> warning() {
-        return Optional.of(content.getWarning()).filter(text -> !text.isEmpty());
-    }
-
     /// The number of records and gaps that the consumer has not acknowledged; empty if its host has not answered.
     public OptionalLong lag() {
         return content.hasLag() ? OptionalLong.of(content.getLag()) : OptionalLong.empty();

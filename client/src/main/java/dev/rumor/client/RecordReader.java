@@ -1,7 +1,7 @@
 package dev.rumor.client;
 
 import dev.rumor.client.internal.ReadEvents;
-import dev.rumor.client.security.OriginVerification;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -27,17 +27,14 @@ final class RecordReader implements AutoCloseable {
     private final boolean follows;
     private final CursorTracker position;
     private final ContactChanges contact;
-    private final OriginVerification origins;
     private Iterator<ReadEvent> events = Collections.emptyIterator();
     private boolean ended;
 
-    private RecordReader(
-            Connection connection, ReadRequest.Builder request, ContactChanges contact, OriginVerification origins) {
+    private RecordReader(Connection connection, ReadRequest.Builder request, ContactChanges contact) {
         this.connection = connection;
         this.position = new CursorTracker(request.getAfter());
         this.follows = request.getFollow();
         this.contact = contact;
-        this.origins = origins;
     }
 
     /// @param follow whether to wait for new records after the stored ones
@@ -46,20 +43,28 @@ final class RecordReader implements AutoCloseable {
             ReadOptions options,
             boolean follow,
             ContactChanges contact,
-            OriginVerification origins) {
+            TrustedOrigins origins) {
         ReadRequest.Builder request = ReadRequest.newBuilder()
                 .setLimit(options.limit())
                 .setAfter(options.from())
                 .setFollow(follow)
-                .addAllOrigins(origins.trusted().all());
+                .addAllOrigins(origins.all());
         options.topic().ifPresent(request::setTopic);
         if (!options.topics().equals(TopicPatterns.ALL)) {
             request.addAllTopics(options.topics().patterns());
         }
-        connection.requireSupport(origins.trusted());
+        connection.requireSupport(origins);
 
         connection.start(ClientRequest.newBuilder().setRead(request.setCursorSuffixes(true)));
-        return new RecordReader(connection, request, contact, origins);
+        return new RecordReader(connection, request, contact);
+    }
+
+    /// A daemon of release 0.7 only warns if a handler trusts a name that a secret does not protect.
+    static ClientReply checkOrigins(ClientReply reply) {
+        if (!reply.getRead().getWarning().isEmpty()) {
+            throw RumorException.of(ErrorCode.INVALID, reply.getRead().getWarning());
+        }
+        return reply;
     }
 
     boolean hasNext() {
@@ -82,13 +87,13 @@ final class RecordReader implements AutoCloseable {
     /// Waits for the next batch.
     void receive() {
         events = connection.next(ClientReply.AnsweredCase.READ, follows, reply -> {
+            checkOrigins(reply);
             position.update(reply.getRead().getCursor());
             ended = reply.getRead().getEnd();
             contact.update(
                     reply.getRead().hasOutOfContactMs()
                             ? Optional.of(Duration.ofMillis(reply.getRead().getOutOfContactMs()))
                             : Optional.empty());
-            origins.warn(reply.getRead().getWarning());
             return RecordMessages.steps(reply.getRead()).iterator();
         });
         if (ended) {

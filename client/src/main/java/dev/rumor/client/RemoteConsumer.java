@@ -5,7 +5,7 @@ import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.DaemonThreads;
-import dev.rumor.client.security.OriginVerification;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -29,7 +29,7 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
 
     private final ConsumerOptions options;
     private final ClientProcess process;
-    private final OriginVerification origins;
+    private final TrustedOrigins origins;
     private final ConnectOptions connect;
     private final ContactChanges contact = new ContactChanges();
     private final Reconnector<ConsumerLink> reconnector;
@@ -52,7 +52,7 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
     RemoteConsumer(
             ConsumerOptions options,
             ClientProcess process,
-            OriginVerification origins,
+            TrustedOrigins origins,
             Address node,
             ConnectOptions connect,
             Consumer<String> log) {

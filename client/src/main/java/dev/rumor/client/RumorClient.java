@@ -12,8 +12,8 @@ import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.DowngradeGuard;
 import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.client.security.Approval;
-import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.Library;
 import dev.rumor.client.wire.RequestLimits;
@@ -350,7 +350,7 @@ public final class RumorClient implements AutoCloseable {
 
     private RecordReader startReader(ReadOptions read) {
         Arguments.required(read, "options");
-        return RecordReader.start(open(), read, false, new ContactChanges(), OriginVerification.NONE);
+        return RecordReader.start(open(), read, false, new ContactChanges(), TrustedOrigins.ANY);
     }
 
     /// Reads the stored records like [#read], and then new records in the order in which they arrive at the
@@ -392,7 +392,7 @@ public final class RumorClient implements AutoCloseable {
         return consume(
                 options,
                 ClientProcess.create("", Arguments.required(options, "options").isTemporary()),
-                OriginVerification.NONE,
+                TrustedOrigins.ANY,
                 log);
     }
 
@@ -410,11 +410,11 @@ public final class RumorClient implements AutoCloseable {
         ClientProcess process =
                 ClientProcess.create("", Arguments.required(options, "options").isTemporary());
         return CallbackConsumer.start(
-                options.name(), log -> consume(options, process, OriginVerification.NONE, log), onRecord, onGap);
+                options.name(), log -> consume(options, process, TrustedOrigins.ANY, log), onRecord, onGap);
     }
 
     RecordConsumer consume(
-            ConsumerOptions options, ClientProcess process, OriginVerification origins, Consumer<String> log) {
+            ConsumerOptions options, ClientProcess process, TrustedOrigins origins, Consumer<String> log) {
         return new RemoteConsumer(options, process, origins, address, this.options, log);
     }
 

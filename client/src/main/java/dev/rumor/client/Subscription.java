@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.security.OriginVerification;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.ContactChanges;
 import java.time.Duration;
 import java.util.Iterator;
@@ -38,14 +38,14 @@ import java.util.function.Consumer;
 public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
 
     private final Reconnector<RecordReader> reconnector;
-    private final OriginVerification origins;
+    private final TrustedOrigins origins;
     private final ContactChanges contact = new ContactChanges();
     private ReadOptions options;
     private long receivedRecords;
 
     private Subscription(
             ReadOptions options,
-            OriginVerification origins,
+            TrustedOrigins origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {
@@ -68,12 +68,12 @@ public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
     /// Like [#open(ReadOptions, List, Duration, Consumer)], but the nodes can use encryption.
     public static Subscription open(
             ReadOptions options, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
-        return open(options, OriginVerification.NONE, nodes, connect, log);
+        return open(options, TrustedOrigins.ANY, nodes, connect, log);
     }
 
     static Subscription open(
             ReadOptions options,
-            OriginVerification origins,
+            TrustedOrigins origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.consumers.ClientProcess;
-import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -66,8 +65,23 @@ class TrustedOriginsTest {
         }
     }
 
-    private static OriginVerification keys(String... origins) {
-        return new OriginVerification(new TrustedOrigins(List.of(origins)), text -> {});
+    @Test
+    void aHandlerEndsIfADaemonOfRelease07WarnsOfItsName() {
+        try (FakeDaemon daemon = FakeDaemon.start().on(AskedCase.READ, (request, client) -> {
+                    ClientReply.Builder reply = FakeDaemon.emptyBatch(FakeDaemon.CURSOR);
+                    reply.getReadBuilder().setWarning("trust the key");
+                    client.reply(request, reply);
+                });
+                RumorClient client = RumorClient.connect(daemon.address(), TIMEOUT)) {
+            assertThatThrownBy(() -> subscribe(daemon, "ops-1")).hasMessage("trust the key");
+            assertThatThrownBy(() -> client.consume(
+                            ConsumerOptions.of("ops"), ClientProcess.create("", false), keys("ops-1"), text -> {}))
+                    .hasMessage("trust the key");
+        }
+    }
+
+    private static TrustedOrigins keys(String... origins) {
+        return new TrustedOrigins(List.of(origins));
     }
 
     private static Subscription subscribe(FakeDaemon daemon, String... origins) {

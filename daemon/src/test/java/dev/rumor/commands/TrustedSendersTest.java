@@ -75,7 +75,6 @@ class TrustedSendersTest {
         assertThat(forged.code()).isEqualTo(4);
         assertThat(home.resolve("ops.runs")).hasContent("genuine");
         handler.awaitErr("skipped: the key of the origin ops-1 is not accepted");
-        assertThat(run(web, "consumers").out()).doesNotContain("warning");
         assertThat(findings()).containsExactly("the consumer 'ops' trusts the origin " + key + ", which no member has");
     }
 
@@ -121,24 +120,27 @@ class TrustedSendersTest {
     }
 
     @Test
-    void aTrustedNameGetsAWarningWithItsKeyAndAFindingWhenItChangesHands() throws IOException {
-        RunningCommand handler = handle("ops", "ops-1", "ci-*");
-        String warning = "--origin ops-1, ci-* protects only against mistakes, because any host with the secret can "
-                + "take a name; trust the key that 'rumor members NAME' prints on the sender (now ops-1 has " + key
-                + ")";
-        handler.awaitErr("warning: " + warning);
-        assertThat(run(ops, SEND + "genuine").code()).isZero();
-        assertThat(run(ops, "consumers").out())
-                .containsPattern("ops +running +0\n")
-                .endsWith("\nwarning: ops: " + warning + "\n");
-        assertThat(findings()).isEmpty();
+    void aHandlerRefusesANameAndPrintsTheKey() {
+        for (String reader : List.of("tail", "tail --consumer ops")) {
+            Result result = RunningCommand.run(web, reader + " --origin ops-1 --origin ci-*", token(), "--exec=true");
 
-        evictSender();
-        assertThat(findings()).containsExactly("the consumer 'ops' trusts the origin ops-1, which no member has");
-        Rumor successor = join("ops-1", "successor");
-        assertThat(findings())
-                .containsExactly("the consumer 'ops' trusts the origin ops-1, which has passed to another key");
-        assertThat(run(successor, SEND + "by-name").code()).isZero();
+            assertThat(result.code()).isNotZero();
+            assertThat(result.err())
+                    .contains("cannot trust the origin ops-1, ci-*, because any host with the secret can take a name; "
+                            + "trust the key that 'rumor members NAME' prints on the sender (now ops-1 has " + key
+                            + ")");
+        }
+        assertThat(web.consumers("").join()).isEmpty();
+    }
+
+    @Test
+    void aJobFileCannotTrustAName() throws IOException {
+        Path jobs = Files.createDirectory(home.resolve("jobs"));
+        write("jobs/ops.toml", "topics = ['ops']\norigins = ['ops-1']\nexec = 'true'");
+        handlers.add(RunningCommand.start(web, "apply " + jobs, token()));
+
+        handlers.getFirst().awaitErr("(now ops-1 has " + key + ")");
+        assertThat(web.consumers("").join()).isEmpty();
     }
 
     @Test
@@ -149,7 +151,8 @@ class TrustedSendersTest {
         await().until(() -> web.members().size() == 3);
 
         assertThat(run(web, "members ci-1").out()).containsPattern("\nkey +key:\\S+ \\(changes at each start\\)\n");
-        handle("ops", key, "ci-*").awaitErr("(now ci-1 needs a data directory)");
+        assertThat(run(web, "tail --exec true --origin ci-* --origin " + key).err())
+                .contains("(now ci-1 needs a data directory)");
     }
 
     @Test

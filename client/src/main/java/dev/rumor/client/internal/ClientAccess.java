@@ -13,8 +13,8 @@ import dev.rumor.client.WatchReporter;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.consumers.SentRecord;
-import dev.rumor.client.security.OriginVerification;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientReply.AnsweredCase;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -40,12 +40,12 @@ public interface ClientAccess {
             RumorClient client,
             ConsumerOptions options,
             ClientProcess process,
-            OriginVerification origins,
+            TrustedOrigins origins,
             Consumer<String> log);
 
     Subscription subscribe(
             ReadOptions options,
-            OriginVerification origins,
+            TrustedOrigins origins,
             List<Address> nodes,
             ConnectOptions connect,
             Consumer<String> log);

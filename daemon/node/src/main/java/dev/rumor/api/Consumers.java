@@ -23,14 +23,11 @@ public interface Consumers {
     /// consumer of its own.
     CompletableFuture<ConsumerStream> open(ConsumerOptions options, ConsumerConnection connection);
 
-    /// See `keys` and `warning` of `ReadReply` in client.proto.
-    record OriginReport(List<String> keys, String warning) {
+    /// Fails if a handler cannot trust these origins. [#open] includes this check.
+    CompletableFuture<Void> checkOrigins(TrustedOrigins origins);
 
-        public static final OriginReport NONE = new OriginReport(List.of(), "");
-    }
-
-    /// Describes a batch of a read or of a consumer for a handler that trusts these origins.
-    CompletableFuture<OriginReport> checkOrigins(TrustedOrigins origins, RecordBatch batch, boolean isFirst);
+    /// See `keys` of `ReadReply` in client.proto.
+    CompletableFuture<List<String>> keysOf(RecordBatch batch);
 
     /// Applies the entries in their order, up to the first one that fails. The stream may have ended since it
     /// has delivered their records. The number of its last record stands for a whole gap. A repeated entry is

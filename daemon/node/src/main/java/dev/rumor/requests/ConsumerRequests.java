@@ -99,6 +99,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
             });
             Runnable create = () -> session.records.whenStartIsKnown(options.from(), answer, open);
             answer.runOnLoop(() -> {
+                trust().check(connection.origins());
                 if (local().exists(options.name(), connection.process().id())) {
                     open.run();
                 } else {
@@ -109,18 +110,27 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     }
 
     @Override
-    public CompletableFuture<OriginReport> checkOrigins(TrustedOrigins origins, RecordBatch batch, boolean isFirst) {
+    public CompletableFuture<Void> checkOrigins(TrustedOrigins origins) {
         return session.start(answer -> answer.runOnLoop(() -> {
-            OriginTrust trust = OriginTrust.of(session.parts.node().view());
-            String warning = isFirst ? trust.warning(origins).orElse("") : "";
-            trust.keysOf(batch).whenComplete((keys, bug) -> {
-                if (bug == null) {
-                    answer.succeeded(new OriginReport(keys, warning));
-                } else {
-                    answer.completeExceptionally(bug);
-                }
-            });
+            trust().check(origins);
+            answer.succeeded(null);
         }));
+    }
+
+    @Override
+    public CompletableFuture<List<String>> keysOf(RecordBatch batch) {
+        return session.start(answer ->
+                answer.runOnLoop(() -> trust().keysOf(batch).whenComplete((keys, bug) -> {
+                    if (bug == null) {
+                        answer.succeeded(keys);
+                    } else {
+                        answer.completeExceptionally(bug);
+                    }
+                })));
+    }
+
+    private OriginTrust trust() {
+        return OriginTrust.of(session.parts.node().view());
     }
 
     private ConsumerClient client(ConsumerConnection connection, Supplier<Optional<String>> denial) {

@@ -1,6 +1,7 @@
 package dev.rumor.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.broadcasts.consumers.OriginTrust;
 import dev.rumor.client.RecordRange;
@@ -94,20 +95,17 @@ class OriginTrustTest extends SecuredNodes {
     }
 
     @Test
-    void onlyANameWithASecretGetsAWarning() throws Exception {
+    void onlyANameWithASecretIsRefused() throws Exception {
         TestAuthority authority = new TestAuthority();
         var pem = authority.issue(file("web.pem"), "default/node/web");
         var certified = credentials("web", new NodeSecurity.Authority(pem, pem, write("ca", authority.pem())));
         OriginTrust secret = trust(member(OPS, sender.sign("")));
         TrustedOrigins mixed = new TrustedOrigins(List.of(key, "*"));
 
-        assertThat(secret.warning(mixed)).get().asString().startsWith("--origin * protects only");
-        assertThat(secret.warning(new TrustedOrigins(List.of(key)))).isEmpty();
-        assertThat(new OriginTrust(secret.members(), Optional.empty()).warning(mixed))
-                .isEmpty();
-        assertThat(new OriginTrust(secret.members(), Optional.of(new NodeSignatures(certified, "default")))
-                        .warning(mixed))
-                .isEmpty();
+        assertThatThrownBy(() -> secret.check(mixed)).hasMessageStartingWith("cannot trust the origin *, because");
+        secret.check(new TrustedOrigins(List.of(key)));
+        new OriginTrust(secret.members(), Optional.empty()).check(mixed);
+        new OriginTrust(secret.members(), Optional.of(new NodeSignatures(certified, "default"))).check(mixed);
     }
 
     private OriginTrust trust(Entry... entries) {

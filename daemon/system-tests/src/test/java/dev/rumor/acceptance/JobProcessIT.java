@@ -168,6 +168,62 @@ class JobProcessIT {
         }
     }
 
+    @Test
+    void jobsFollowNoDaemonWithoutSecurityUnlessTheirUserHasStartedIt() throws IOException {
+        JobHost.execute("init", host.path("credentials")).expect(0);
+        job("app", "");
+        int port = DaemonProcess.firstOfConsecutiveFreePorts(1);
+        try (DaemonProcess secured = startSecured(port);
+                Program running = startLocal("apply", "jobs")) {
+            new JobHost(host.home, secured, "--token-file=" + host.path("local/local.token"))
+                    .rumor("set", prefix + "app/rate", "own");
+            await().until(() -> host.read("app/rate").equals("own"));
+            secured.signal("KILL");
+            secured.exitCode();
+            try (DaemonProcess other = new DaemonProcess(host.home, "other", port, List.of()).start()) {
+                other.awaitReady();
+                new JobHost(host.home, other).rumor("set", prefix + "app/rate", "foreign");
+                awaitError(running, "any user can open a free port");
+                running.stop();
+                try (Program started = startLocal("apply", "jobs")) {
+                    awaitError(started, "create the file " + host.path("local/unsecured-" + port));
+                }
+                assertThat(host.read("app/rate")).isEqualTo("own");
+            }
+        }
+        try (Program cluster = startLocal("cluster", "--nodes=1", "--ephemeral", "--base-port=" + port)) {
+            await().until(() -> cluster.outputLines().toString().contains("ready on"));
+            try (Program status = startLocal("status")) {
+                assertThat(status.exitCode()).as(status::toString).isZero();
+            }
+        }
+    }
+
+    @Test
+    void aHandlerThatTrustsANameEndsWhenItsDaemonGetsASecret() {
+        JobHost.execute("init", host.path("credentials")).expect(0);
+        int port = DaemonProcess.freePorts(1).getFirst();
+        try (DaemonProcess plain = new DaemonProcess(host.home, "local", port, List.of()).start()) {
+            plain.awaitReady();
+            try (Program tail =
+                    startLocal("tail", "--node=" + plain.address(), "--consumer=c", "--origin=local", "--exec=true")) {
+                await().until(() -> JobHost.execute("consumers", "--node=" + plain.address())
+                        .text()
+                        .contains("running"));
+                plain.signal("TERM");
+                plain.exitCode();
+                try (DaemonProcess _ = startSecured(port)) {
+                    awaitError(tail, "cannot trust the origin local");
+                    assertThat(tail.exitCode()).isNotZero();
+                }
+            }
+        }
+    }
+
+    private static void awaitError(Program program, String text) {
+        await().untilAsserted(() -> assertThat(program.errorLines().toString()).contains(text));
+    }
+
     private DaemonProcess startSecured(int port) {
         DaemonProcess secured = new DaemonProcess(
                 host.home,

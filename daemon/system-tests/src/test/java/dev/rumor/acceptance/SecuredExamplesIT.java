@@ -28,7 +28,6 @@ class SecuredExamplesIT {
 
     /// In the notation of the manual.
     private static final String STEPS = """
-        ops$ umask 077
         ops$ rumor init credentials --as ops --allow admin --token-file ops.token
         created credentials/cluster.secret
         created credentials/access

@@ -182,6 +182,7 @@ final class AccessCommands {
 
     private int grant() {
         require(!rights.isEmpty(), "grant needs --allow");
+        stdio.makeOutputPrivate();
         return run(access -> {
             AccessClient.Granted granted = access.grant(name, rights, expiry);
             AccessResult result = granted.result();

@@ -74,6 +74,7 @@ public final class BackupCommand extends ClientCommand {
                             ? "--json needs a file, because the backup uses standard output"
                             : "standard output is a terminal; redirect it, and omit -t in docker and kubectl");
         }
+        stdio.makeOutputPrivate();
         BackupSummary backup;
         try {
             backup = download(stdio.rawOut());

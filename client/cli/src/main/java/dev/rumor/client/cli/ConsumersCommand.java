@@ -15,11 +15,8 @@ import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 public final class ConsumersCommand extends ClientCommand {
 
@@ -39,7 +36,7 @@ public final class ConsumersCommand extends ClientCommand {
         "",
         "With --json, prints an object with the key consumers: an array of objects with host, name, client, topics, "
                 + "state, description, needs_attention, temporary and, if known, lag, expiry_ms, last_failure, "
-                + "warning, processes and processes_in_state. The key jobs has objects with host, name, directory, "
+                + "processes and processes_in_state. The key jobs has objects with host, name, directory, "
                 + "state, description, needs_attention and, if known, installed. After remove, the key is removed_on, "
                 + "and after dismiss, dismissed_on.",
         ""
@@ -150,10 +147,7 @@ public final class ConsumersCommand extends ClientCommand {
 
     private void print(List<ConsumerStatus> consumers) {
         Table table = new Table().row("HOST", "NAME", "TOPICS", "STATE", "LAG", "LAST FAILURE");
-        Set<String> warnings = new LinkedHashSet<>();
         for (ConsumerStatus each : consumers) {
-            each.warning()
-                    .ifPresent(text -> warnings.add("warning: " + each.name() + ": " + TerminalText.escape(text)));
             table.row(
                     each.host(),
                     each.name(),
@@ -170,6 +164,5 @@ public final class ConsumersCommand extends ClientCommand {
                             .orElse(""));
         }
         table.print(stdio.out());
-        warnings.forEach(stdio.out()::println);
     }
 }

@@ -16,7 +16,7 @@ final class SecretCommand implements Callable<Integer> {
                 + "--secret-file FILE. They then encrypt all connections, and accept only nodes that have the secret. "
                 + "Clients need a token, see 'rumor access'.",
         "",
-        "  umask 077; rumor secret > cluster.secret",
+        "  rumor secret > cluster.secret",
         ""
     };
 
@@ -32,6 +32,7 @@ final class SecretCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        stdio.makeOutputPrivate();
         stdio.out().println(ClusterSecrets.generate());
         stdio.out().flush();
         return ExitCode.DONE.number();

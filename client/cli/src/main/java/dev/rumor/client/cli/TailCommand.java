@@ -10,7 +10,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.watch.Handler;
 import dev.rumor.client.cli.watch.RecordHandler;
 import dev.rumor.client.cli.watch.ShellCommand;
-import dev.rumor.client.security.OriginVerification;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.time.Clock;
@@ -77,8 +77,7 @@ public final class TailCommand extends ClientCommand {
     @Override
     public Integer call() throws InterruptedException {
         Optional<Handler> chosen = chooseHandler();
-        Optional<OriginVerification> origins =
-                chosen.map(each -> new OriginVerification(each.origins(), stdio::printError));
+        Optional<TrustedOrigins> origins = chosen.map(Handler::origins);
         handler = chosen.map(each ->
                         new RecordHandler(each, Clock.systemUTC(), RecordHandler.FIRST_PAUSE, stdio::printError))
                 .orElse(null);

@@ -14,7 +14,7 @@ import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.security.OriginVerification;
+import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import java.util.Optional;
@@ -82,12 +82,11 @@ final class TailSource {
     /// Checks the options, and connects. A new node is not ready until it has met its cluster, so this method waits.
     ///
     /// @param ofHandler empty unless the reader runs commands
-    RecordConsumer open(CommandSpec spec, Stdio stdio, Optional<OriginVerification> ofHandler)
-            throws InterruptedException {
+    RecordConsumer open(CommandSpec spec, Stdio stdio, Optional<TrustedOrigins> ofHandler) throws InterruptedException {
         sidecar = Optional.of(node)
                 .filter(any -> isNamed() && ofHandler.isPresent())
                 .map(each -> Sidecar.create(each, isTemporary));
-        OriginVerification origins = ofHandler.orElse(OriginVerification.NONE);
+        TrustedOrigins origins = ofHandler.orElse(TrustedOrigins.ANY);
         Supplier<RecordConsumer> connect =
                 isNamed() ? consumer(spec, origins, stdio::printError) : subscription(spec, origins, stdio);
         for (boolean isFirst = true; ; isFirst = false) {
@@ -104,7 +103,7 @@ final class TailSource {
         }
     }
 
-    private Supplier<RecordConsumer> subscription(CommandSpec spec, OriginVerification origins, Stdio stdio) {
+    private Supplier<RecordConsumer> subscription(CommandSpec spec, TrustedOrigins origins, Stdio stdio) {
         if (expiry != null || isTemporary) {
             throw new ParameterException(
                     spec.commandLine(), (isTemporary ? "--temporary" : "--expire") + " needs --consumer");
@@ -114,7 +113,7 @@ final class TailSource {
                 () -> ACCESS.subscribe(options, origins, node.addresses(), node.options(), stdio::printError)));
     }
 
-    private Supplier<RecordConsumer> consumer(CommandSpec spec, OriginVerification origins, Consumer<String> log) {
+    private Supplier<RecordConsumer> consumer(CommandSpec spec, TrustedOrigins origins, Consumer<String> log) {
         if (node.namesSeveral()) {
             throw new ParameterException(
                     spec.commandLine(), "a consumer belongs to one daemon, so --node or RUMOR_NODE must name only one");

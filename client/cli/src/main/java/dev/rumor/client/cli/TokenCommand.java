@@ -5,6 +5,7 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.SecretFile;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.ClusterSecrets;
@@ -139,6 +140,7 @@ final class TokenCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--signer excludes --as, --renew, --public-key, --allow and --access-file");
         }
+        stdio.makeOutputPrivate();
         stdio.out().println(SignerFile.generate().strip());
         stdio.out().flush();
         return ExitCode.DONE.number();
@@ -172,6 +174,7 @@ final class TokenCommand implements Callable<Integer> {
 
     private void create() throws IOException {
         Token token = Token.generate(name, trust("default"));
+        stdio.makeOutputPrivate();
         String lines = (rights == null ? "" : name + " " + rights + "\n") + name + " token " + token.id() + "\n";
         if (accessFile == null) {
             stdio.writeError("# Add this to the access file of each daemon:\n" + lines);
@@ -192,7 +195,7 @@ final class TokenCommand implements Callable<Integer> {
         }
     }
 
-    /// Renames a copy, so that the permissions remain the same and a running client never reads a partial file.
+    /// Renames a copy, so that the owner and the group remain the same and a running client never reads a partial file.
     private void renew() throws IOException {
         Token token = Token.read(renewed);
         String previous = token.trust().cluster();
@@ -202,6 +205,7 @@ final class TokenCommand implements Callable<Integer> {
             Path file = renewed.toRealPath();
             Path copy = file.resolveSibling(file.getFileName() + ".new");
             Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            SecretFile.makePrivate(copy, renewed.toString());
             Files.writeString(copy, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
             Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {

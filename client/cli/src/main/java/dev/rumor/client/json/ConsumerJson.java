@@ -63,7 +63,6 @@ public final class ConsumerJson {
                 .put("description", status.description())
                 .put("needs_attention", status.needsAttention())
                 .put("temporary", status.isTemporary());
-        status.warning().ifPresent(warning -> json.put("warning", warning));
         if (status.processes() > 0) {
             json.put("processes", status.processes()).put("processes_in_state", status.processesInState());
         }

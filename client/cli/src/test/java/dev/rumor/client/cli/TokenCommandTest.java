@@ -10,6 +10,7 @@ import dev.rumor.client.security.Token;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,11 +35,13 @@ class TokenCommandTest {
         assertThat(Files.readAllLines(access)).containsExactly("ops admin", "web read *", "web token " + token.id());
 
         Files.write(secret, List.of(old, ClusterSecrets.generate()));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(Cli.run("token", "--renew=" + file, "--secret-file=" + secret)
                         .err())
                 .isEmpty();
         assertThat(Token.read(file).id()).isEqualTo(token.id());
         assertThat(Token.read(file).trust().keys()).hasSize(2);
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

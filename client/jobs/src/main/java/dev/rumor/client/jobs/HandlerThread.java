@@ -13,7 +13,6 @@ import dev.rumor.client.cli.watch.RecordHandler;
 import dev.rumor.client.cli.watch.ShellCommand;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.internal.DaemonThreads;
-import dev.rumor.client.security.OriginVerification;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -111,7 +110,7 @@ final class HandlerThread {
                     client,
                     process.isTemporary() ? job.consumer().temporary() : job.consumer(),
                     process,
-                    new OriginVerification(job.handler().origins(), log),
+                    job.handler().origins(),
                     log);
         }
     }

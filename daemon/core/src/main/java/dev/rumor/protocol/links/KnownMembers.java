@@ -1,11 +1,9 @@
 package dev.rumor.protocol.links;
 
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.origins.Directory;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,10 +36,6 @@ public final class KnownMembers {
 
     public List<Member> all() {
         return membership.all();
-    }
-
-    public Collection<Removal> removals() {
-        return membership.removals();
     }
 
     /// The current or former member that has written the records of this log.

@@ -595,10 +595,6 @@ public final class Membership implements Roster, Timed {
                         .toList();
     }
 
-    public Collection<Removal> removals() {
-        return Collections.unmodifiableCollection(removals.values());
-    }
-
     public boolean hasRemovals() {
         return !removals.isEmpty();
     }

@@ -5,10 +5,7 @@ import dev.rumor.client.ConsumerStatus;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.query.Question;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.entries.ConsumerEntry;
-import dev.rumor.wire.mapping.ConsumerMapper;
-import dev.rumor.wire.mapping.Release07Forms;
 import dev.rumor.wire.questions.ConsumerCodec;
 import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
 import dev.rumor.wire.questions.ConsumerCodec.Listing;
@@ -25,7 +22,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -161,35 +157,16 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         ConsumerCodec.decodeListing(question)
                 .filter(listing -> listing.concerns(self))
                 .ifPresent(listing -> local.remove(listing.removals())
-                        .thenRun(() -> reply.accept(
-                                ConsumerCodec.encodeStatuses(convertAt07(list(), Release07Forms::forMember)))));
-    }
-
-    private List<ConsumerStatus> convertAt07(List<ConsumerStatus> all, UnaryOperator<ConsumerStatus> converter) {
-        boolean isNeeded = context.node().view().status().clusterVersion().isBefore(ClusterVersion.V0_8);
-        return isNeeded ? all.stream().map(converter).toList() : all;
+                        .thenRun(() -> reply.accept(ConsumerCodec.encodeStatuses(statuses()))));
     }
 
     List<ConsumerStatus> statuses() {
         return local.all().stream().map(each -> each.status(self)).toList();
     }
 
-    private List<ConsumerStatus> list() {
-        return local.all().stream().map(this::withWarning).toList();
-    }
-
-    private ConsumerStatus withWarning(NamedConsumer consumer) {
-        ConsumerStatus status = consumer.status(self);
-        return consumer.origins()
-                .flatMap(each -> OriginTrust.of(context.node().view()).warning(each).stream())
-                .findFirst()
-                .map(warning -> ConsumerMapper.withWarning(status, warning))
-                .orElse(status);
-    }
-
     @Override
     public CompletableFuture<Map<String, ConsumerStatus>> listOwn(List<Long> removals) {
-        return local.remove(removals).thenApply(_ -> byName(list()));
+        return local.remove(removals).thenApply(_ -> byName(statuses()));
     }
 
     private static Map<String, ConsumerStatus> byName(List<ConsumerStatus> all) {
@@ -198,7 +175,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
 
     @Override
     public Optional<Map<String, ConsumerStatus>> decodeStates(byte[] answer) {
-        return ConsumerCodec.decodeStatuses(answer).map(all -> byName(convertAt07(all, Release07Forms::fromMember)));
+        return ConsumerCodec.decodeStatuses(answer).map(all -> byName(all));
     }
 
     @Override

@@ -79,20 +79,10 @@ public final class ConsumerFindings {
     }
 
     private Stream<Finding> ofOrigins(NamedConsumer consumer, TrustedOrigins origins) {
-        OriginTrust trust = OriginTrust.of(context.node().view());
-        return Stream.concat(
-                ofOrigins(consumer, trust.findUnused(origins), "no member has"),
-                ofOrigins(
-                        consumer,
-                        trust.findTaken(origins, consumer.entry().beganMillis()),
-                        "has passed to another key"));
-    }
-
-    private Stream<Finding> ofOrigins(NamedConsumer consumer, List<String> origins, String problem) {
-        return origins.stream()
+        return OriginTrust.of(context.node().view()).findUnused(origins).stream()
                 .map(origin -> finding(
                         consumer.name,
-                        "trusts the origin " + origin + ", which " + problem,
+                        "trusts the origin " + origin + ", which no member has",
                         "remove it from the origins of the handler, or replace it with the key that 'rumor members "
                                 + "NAME' prints on the sender"));
     }

@@ -1,6 +1,8 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.api.NodeException;
 import dev.rumor.api.RecordBatch;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.host.ApiMapper;
@@ -63,23 +65,26 @@ public record OriginTrust(KnownMembers members, Optional<Signatures> signatures)
                 .orElse("");
     }
 
-    private boolean hasSecret() {
-        return signatures.filter(each -> !each.hasAuthority()).isPresent();
-    }
-
-    /// Empty unless the handler trusts a name that a secret does not protect.
-    public Optional<String> warning(TrustedOrigins trusted) {
-        if (trusted.names().isEmpty() || !hasSecret()) {
-            return Optional.empty();
+    /// Only a certificate authority protects names. Without security, a name guards against mistakes, and no key
+    /// exists.
+    ///
+    /// @throws NodeException if the handler trusts a name, and the cluster has a secret
+    public void check(TrustedOrigins trusted) {
+        if (trusted.names().isEmpty()
+                || signatures.filter(each -> !each.hasAuthority()).isEmpty()) {
+            return;
         }
         List<String> senders = members.all().stream()
                 .filter(each -> trusted.matchesName(each.name()))
                 .map(each -> each.name() + (each.isEphemeral() ? " needs a data directory" : " has " + keyOf(each)))
                 .distinct()
                 .toList();
-        return Optional.of("--origin " + ReaderText.abridge(trusted.names()) + " protects only against mistakes, "
-                + "because any host with the secret can take a name; trust the key that 'rumor members NAME' prints on "
-                + "the sender" + (senders.isEmpty() ? "" : " (now " + ReaderText.abridge(senders) + ")"));
+        throw new NodeException(
+                ErrorCode.INVALID,
+                "cannot trust the origin " + ReaderText.abridge(trusted.names())
+                        + ", because any host with the secret can take a name; trust the key that "
+                        + "'rumor members NAME' prints on the sender"
+                        + (senders.isEmpty() ? "" : " (now " + ReaderText.abridge(senders) + ")"));
     }
 
     private static String keyOf(Member member) {
@@ -93,21 +98,6 @@ public record OriginTrust(KnownMembers members, Optional<Signatures> signatures)
                 .collect(Collectors.toSet());
         return trusted.all().stream()
                 .filter(each -> !each.endsWith("*") && !used.contains(each))
-                .toList();
-    }
-
-    /// The trusted names that have passed to another key since this time. An authority may give a name to a new key.
-    List<String> findTaken(TrustedOrigins trusted, long sinceMillis) {
-        return members.removals().stream()
-                .filter(each -> hasSecret()
-                        && each.removedMillis() >= sinceMillis
-                        && !each.proof().key().isEmpty()
-                        && trusted.all().contains(each.origin().name()))
-                .flatMap(former -> members.named(former.origin().name()).stream()
-                        .filter(each ->
-                                !each.proof().key().equals(former.proof().key())))
-                .map(Member::name)
-                .distinct()
                 .toList();
     }
 }

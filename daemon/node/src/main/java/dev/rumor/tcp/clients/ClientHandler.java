@@ -3,7 +3,6 @@ package dev.rumor.tcp.clients;
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.Batches;
 import dev.rumor.api.ConsumerStream;
-import dev.rumor.api.Consumers.OriginReport;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NodeApi;
@@ -113,7 +112,6 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private Runnable requestBatch;
     private boolean waitsForBatch;
-    private boolean isFirstBatch;
     private Future<?> heartbeat;
 
     /// The requests that the node has not answered, to cancel them when the client goes away.
@@ -517,12 +515,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     part -> sendBatch(new Reply.Backup(id, part), part.end().isPresent()),
                     failure -> sendBatch(failed(id, failure), true));
         } else if (reads.peek() instanceof Request.Read read) {
-            Session reading = read.acceptsSuffixes() ? session.withCursorSuffixes() : session;
-            open(
-                    read.id(),
-                    reading.read(read.options(), read.follows()),
-                    UnaryOperator.identity(),
-                    batches -> batches.next(batch -> post(() -> sendRecords(read.id(), read.origins(), batch))));
+            openRead(read);
         } else if (reads.peek() instanceof Request.Consume consume) {
             consumer.requested();
             open(
@@ -531,6 +524,23 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     consumer::opened,
                     stream -> requestRecords(consume.id(), consume.connection().origins(), stream));
             updateReading();
+        }
+    }
+
+    private void openRead(Request.Read read) {
+        Session reading = read.acceptsSuffixes() ? session.withCursorSuffixes() : session;
+        Runnable open = () -> open(
+                read.id(),
+                reading.read(read.options(), read.follows()),
+                UnaryOperator.identity(),
+                batches -> batches.next(batch -> post(() -> sendRecords(read.id(), read.origins(), batch))));
+        if (read.origins().names().isEmpty()) {
+            open.run();
+        } else {
+            await(
+                    session.consumers().checkOrigins(read.origins()),
+                    _ -> open.run(),
+                    failure -> failRead(read.id(), failure));
         }
     }
 
@@ -574,7 +584,6 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private <B extends Batches<?>> void open(
             long id, CompletableFuture<B> opened, UnaryOperator<B> wrap, Consumer<B> next) {
         opening = opened;
-        isFirstBatch = true;
         await(
                 opened,
                 batches -> {
@@ -630,22 +639,16 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private void sendRecords(long id, TrustedOrigins origins, RecordBatch batch) {
-        boolean isFirst = isFirstBatch;
-        isFirstBatch = false;
-        if (origins.all().isEmpty()
-                || !isFirst && (batch.isEmpty() || origins.keys().isEmpty())) {
-            sendRecords(id, batch, OriginReport.NONE);
+        if (batch.isEmpty() || origins.keys().isEmpty()) {
+            sendRecords(id, batch, List.of());
             return;
         }
         // Only a node that stops fails this request. The client connects again, and gets the batch then.
-        await(
-                session.consumers().checkOrigins(origins, batch, isFirst),
-                report -> sendRecords(id, batch, report),
-                _ -> channel.close());
+        await(session.consumers().keysOf(batch), keys -> sendRecords(id, batch, keys), _ -> channel.close());
     }
 
-    private void sendRecords(long id, RecordBatch batch, OriginReport origins) {
-        Reply reply = new Reply.Records(id, batch, session.outOfContact(), origins);
+    private void sendRecords(long id, RecordBatch batch, List<String> keys) {
+        Reply reply = new Reply.Records(id, batch, session.outOfContact(), keys);
         if (batch.records().size() <= MAX_RECORDS_ON_LOOP) {
             sendBatch(reply, batch.isLast());
             return;

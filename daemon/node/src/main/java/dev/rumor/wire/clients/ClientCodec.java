@@ -6,7 +6,6 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.rumor.api.BackupPart;
 import dev.rumor.api.ConsumerConnection;
-import dev.rumor.api.Consumers.OriginReport;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
@@ -317,10 +316,8 @@ public final class ClientCodec {
             case Reply.Catalog catalog -> message.setCatalog(CatalogMapper.toProtobuf(catalog.batch()));
             case Reply.Records records -> {
                 message.setRead(ProtobufMapper.toProtobuf(records.batch()));
-                if (!records.origins().equals(OriginReport.NONE)) {
-                    message.getReadBuilder()
-                            .addAllKeys(records.origins().keys())
-                            .setWarning(records.origins().warning());
+                if (!records.keys().isEmpty()) {
+                    message.getReadBuilder().addAllKeys(records.keys());
                 }
                 records.outOfContact()
                         .ifPresent(time -> message.getReadBuilder().setOutOfContactMs(time.toMillis()));

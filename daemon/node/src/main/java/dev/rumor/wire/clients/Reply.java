@@ -2,7 +2,6 @@ package dev.rumor.wire.clients;
 
 import dev.rumor.api.BackupPart;
 import dev.rumor.api.CatalogBatch;
-import dev.rumor.api.Consumers.OriginReport;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.RecordBatch;
 import dev.rumor.client.Acknowledgement;
@@ -108,8 +107,7 @@ public sealed interface Reply {
     record Catalog(long id, CatalogBatch batch) implements Reply {}
 
     /// A part of the answer to a read.
-    record Records(long id, RecordBatch batch, Optional<Duration> outOfContact, OriginReport origins)
-            implements Reply {}
+    record Records(long id, RecordBatch batch, Optional<Duration> outOfContact, List<String> keys) implements Reply {}
 
     /// The node has stored a record, and has waited for its consumers.
     record Handled(long id, Handling handling) implements Reply {}

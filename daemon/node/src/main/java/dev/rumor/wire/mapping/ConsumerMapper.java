@@ -97,12 +97,6 @@ public final class ConsumerMapper {
                 .build();
     }
 
-    public static ConsumerStatus withWarning(ConsumerStatus status, String warning) {
-        return Wrapping.wrap(
-                ConsumerStatus.class,
-                Wrapping.message(status).toBuilder().setWarning(warning).build());
-    }
-
     public static ConsumerResult withDetails(ConsumerResult result, String reply, int processes, boolean hasEnded) {
         HandlingReply.Result.Builder message = Wrapping.message(result).toBuilder()
                 .setReply(reply)

@@ -1,10 +1,7 @@
 package dev.rumor.wire.mapping;
 
-import dev.rumor.client.ConsumerStatus;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientReply;
-import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.proto.client.v2.JobReport;
 import java.util.Collections;
@@ -14,8 +11,6 @@ import org.jspecify.annotations.NullMarked;
 /// fields for them. Delete this class with the support for it.
 @NullMarked
 public final class Release07Forms {
-
-    private static final String WARNING = "; warning: ";
 
     /// A client compares the whole result with this one.
     private static final HandlingReply.Result CUT_SHORT = HandlingReply.Result.newBuilder()
@@ -51,10 +46,6 @@ public final class Release07Forms {
             old.getBroadcastBuilder()
                     .setHandling(withCopies(reply.getBroadcast().getHandling()));
             return old.build();
-        } else if (reply.hasConsumers()) {
-            ClientReply.Builder old = reply.toBuilder();
-            old.getConsumersBuilder().getConsumersBuilderList().forEach(Release07Forms::appendWarning);
-            return old.build();
         }
         return reply;
     }
@@ -74,32 +65,5 @@ public final class Release07Forms {
             }
         }
         return old.build();
-    }
-
-    private static ConsumersReply.Status.Builder appendWarning(ConsumersReply.Status.Builder status) {
-        return status.getWarning().isEmpty()
-                ? status
-                : status.setDescription(status.getDescription() + WARNING + status.getWarning())
-                        .clearWarning();
-    }
-
-    /// For the answer to a member at the cluster version 0.7.
-    public static ConsumerStatus forMember(ConsumerStatus status) {
-        return Wrapping.wrap(
-                ConsumerStatus.class,
-                appendWarning(Wrapping.message(status).toBuilder()).build());
-    }
-
-    /// For the answer of a member at the cluster version 0.7.
-    public static ConsumerStatus fromMember(ConsumerStatus status) {
-        String[] parts = status.description().split(WARNING, 2);
-        return parts.length == 1 || status.warning().isPresent()
-                ? status
-                : Wrapping.wrap(
-                        ConsumerStatus.class,
-                        Wrapping.message(status).toBuilder()
-                                .setDescription(parts[0])
-                                .setWarning(parts[1])
-                                .build());
     }
 }

@@ -242,8 +242,7 @@ public final class ConsumerCodec {
         reply.getConsumersBuilderList().forEach(ConsumersReply.Status.Builder::clearTopics);
         if (isTooLarge(reply)) {
             reply.getConsumersBuilderList()
-                    .forEach(each ->
-                            each.clearLastFailure().clearWarning().setDescription(shorten(each.getDescription())));
+                    .forEach(each -> each.clearLastFailure().setDescription(shorten(each.getDescription())));
         }
         return reply.build().toByteArray();
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.rumor.api.BackupPart;
 import dev.rumor.api.CatalogBatch;
-import dev.rumor.api.Consumers.OriginReport;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.RecordBatch;
 import dev.rumor.api.Session;
@@ -138,7 +137,7 @@ class ReplyTest {
                 new Reply.RevertProgress(42, KeyResults.progress(true, 3, 7)),
                 new Reply.Keys(12, new KeyBatch(events, true), Optional.empty()),
                 result(6, ClusterOperations.RECEIPTS, RECEIPTS),
-                new Reply.Records(3, batch, Optional.empty(), OriginReport.NONE),
+                new Reply.Records(3, batch, Optional.empty(), List.of()),
                 result(4, ClusterOperations.MEMBERS, overview(status, member)),
                 new Reply.Versions(
                         11,
@@ -504,8 +503,7 @@ class ReplyTest {
     }
 
     private static Reply records(List<ReceivedRecord> records) {
-        return new Reply.Records(
-                9, new RecordBatch("", records, Optional.empty(), true), Optional.empty(), OriginReport.NONE);
+        return new Reply.Records(9, new RecordBatch("", records, Optional.empty(), true), Optional.empty(), List.of());
     }
 
     private static ClientReply encodeAndParse(Reply reply) throws IOException {

@@ -2,10 +2,7 @@ package dev.rumor.wire.mapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.ConsumerStatus;
-import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.ClientReply;
-import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.proto.client.v2.HandlingReply.Result;
 import dev.rumor.proto.client.v2.JobReport;
@@ -18,11 +15,6 @@ class Release07FormsTest {
             .setHost("n1")
             .setName("purge")
             .setState("handled")
-            .build();
-
-    private static final ConsumersReply.Status WARNED = ConsumersReply.Status.newBuilder()
-            .setDescription("running")
-            .setWarning("a name protects little")
             .build();
 
     @Test
@@ -64,21 +56,6 @@ class Release07FormsTest {
                 .setCutShort(true);
         assertThat(forClient(stopped).getHandling().getResults(0).getDescription())
                 .isEqualTo("unknown: the daemon has stopped before the end of the wait");
-
-        ClientReply.Builder list = ClientReply.newBuilder();
-        list.getConsumersBuilder().addConsumers(WARNED);
-        assertThat(forClient(list).getConsumers().getConsumers(0).getDescription())
-                .isEqualTo("running; warning: a name protects little");
-    }
-
-    @Test
-    void aWarningSurvivesTheWayBetweenMembers() {
-        ConsumerStatus status = Wrapping.wrap(ConsumerStatus.class, WARNED);
-        ConsumerStatus sent = Release07Forms.forMember(status);
-
-        assertThat(sent.description()).isEqualTo("running; warning: a name protects little");
-        assertThat(Release07Forms.fromMember(sent)).isEqualTo(status);
-        assertThat(Release07Forms.fromMember(status)).isEqualTo(status);
     }
 
     @Test

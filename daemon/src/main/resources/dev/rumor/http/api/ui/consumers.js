@@ -19,8 +19,7 @@ function stateOf({ state, description, processes, processes_in_state: failing })
 }
 
 const State = ({ consumer }) => html`
-  <span class="badge ${toneOf(consumer)}"><${Foreign} text=${stateOf(consumer)} /></span>
-  ${consumer.warning && html`<p class="soft small"><${Foreign} text=${consumer.warning} /></p>`}`;
+  <span class="badge ${toneOf(consumer)}"><${Foreign} text=${stateOf(consumer)} /></span>`;
 
 const row = consumer => html`
   <tr key="${consumer.host} ${consumer.name}">
@@ -32,7 +31,7 @@ const row = consumer => html`
     <td class="last-failure">${consumer.last_failure ? html`<${Failure} of=${consumer.last_failure} />` : isUnknown(consumer) && "unknown"}</td>
   </tr>`;
 
-const words = consumer => [consumer.host, consumer.name, consumer.description, consumer.warning, consumer.last_failure?.reason, ...consumer.topics];
+const words = consumer => [consumer.host, consumer.name, consumer.description, consumer.last_failure?.reason, ...consumer.topics];
 
 export function Consumers({ query: { host } }) {
   const { secured, isAdmin } = useAccess();

@@ -7,7 +7,7 @@ import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
-import dev.rumor.client.security.OriginVerification;
+import dev.rumor.client.security.TrustedOrigins;
 import java.util.Optional;
 
 /// A worker, or a sidecar like `rumor tail --exec`.
@@ -22,11 +22,7 @@ final class ConsumerAgent extends Agent {
         super(timeline, application);
         ConsumerOptions options = ConsumerOptions.of(application.group.name(), application.group.name());
         this.records = ACCESS.consume(
-                client,
-                process.isTemporary() ? options.temporary() : options,
-                process,
-                OriginVerification.NONE,
-                _ -> {});
+                client, process.isTemporary() ? options.temporary() : options, process, TrustedOrigins.ANY, _ -> {});
     }
 
     @Override

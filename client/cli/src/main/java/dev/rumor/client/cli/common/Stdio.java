@@ -23,6 +23,7 @@ public final class Stdio {
     private final OutputStream err;
     private final IntPredicate terminalCheck;
     private final Output out;
+    private boolean isOfProcess;
 
     /// Some CI systems give their jobs a terminal, and record it.
     private boolean isRecorded;
@@ -46,6 +47,7 @@ public final class Stdio {
                 new FileOutputStream(FileDescriptor.err),
                 Stdio::isTerminal);
         stdio.isRecorded = !System.getenv().getOrDefault("CI", "").matches("(?i)|false|0");
+        stdio.isOfProcess = true;
         return stdio;
     }
 
@@ -65,6 +67,14 @@ public final class Stdio {
     /// Standard output without the buffer of [#out].
     public OutputStream rawOut() {
         return rawOut;
+    }
+
+    /// Call this before a command prints a secret, and before it changes anything.
+    public void makeOutputPrivate() {
+        if (isOfProcess) {
+            Path ofLinux = Path.of("/proc/self/fd/1");
+            SecretFile.makePrivate(Files.exists(ofLinux) ? ofLinux : Path.of("/dev/fd/1"), "the output file");
+        }
     }
 
     OutputStream err() {
