@@ -2728,7 +2728,6 @@ components:
             running, stuck if a record has waited for a minute, failing, stopped, or unknown if its host is silent or
             has left. A temporary consumer has the state of its worst process. Later releases can add states.
         description: { type: string, description: The state for people., examples: [stopped for 2 h] }
-        warning: { type: string, description: A problem of the senders that it trusts. }
         processes: { type: integer, description: "The processes of a temporary consumer, if they are known." }
         processes_in_state: { type: integer, description: Those of them that have its state. }
         needs_attention: { type: boolean, description: "It is stuck, failing, or stopped while records wait for it." }
