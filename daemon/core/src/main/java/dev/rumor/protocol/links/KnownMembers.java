@@ -1,9 +1,11 @@
 package dev.rumor.protocol.links;
 
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.origins.Directory;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +38,10 @@ public final class KnownMembers {
 
     public List<Member> all() {
         return membership.all();
+    }
+
+    public Collection<Removal> removals() {
+        return membership.removals();
     }
 
     /// The current or former member that has written the records of this log.

@@ -595,6 +595,10 @@ public final class Membership implements Roster, Timed {
                         .toList();
     }
 
+    public Collection<Removal> removals() {
+        return Collections.unmodifiableCollection(removals.values());
+    }
+
     public boolean hasRemovals() {
         return !removals.isEmpty();
     }
