@@ -1,11 +1,13 @@
 // Connections to the daemon. No request is sent twice.
 
 import { once } from 'node:events';
-import http from 'node:http';
+import { Agent, ClientRequest } from 'node:http';
 import net from 'node:net';
 import tls from 'node:tls';
+import { isDeepStrictEqual } from 'node:util';
 import { asRumorError, RumorError } from './results.js';
-import { localTokens, readBearer } from './settings.js';
+import { portOf } from './settings.js';
+import { Token, Unproved } from './token.js';
 
 // The oldest daemon that this client can use. Each request states it, so an older daemon refuses before it acts.
 const RELEASE = '0.8';
@@ -25,23 +27,50 @@ export function target(path, parameters = {}) {
 class UnknownRelease extends RumorError {}
 
 export class Connection {
-  tokenFile = '';
+  /** @type {Token | undefined} */
+  token;
   idleSince = 0;
-  #agent = new http.Agent({ keepAlive: true, maxSockets: 1 });
+  #agent = new Agent({ keepAlive: true, maxSockets: 1 });
 
   /** @param {URL} url @param {net.Socket} socket */
   constructor(url, socket) {
     this.url = url;
+    this.host = url.host;
     this.socket = socket.setNoDelay().on('error', () => {}); // each request gets the error too
     this.#agent.createConnection = () => socket;
   }
 
-  /** @param {URL} url @param {number} timeout @param {tls.ConnectionOptions} [secure] */
-  static async open(url, timeout, secure) {
-    const port = Number(url.port) || (url.protocol === 'https:' ? 443 : 80);
-    const address = { host: url.hostname.replace(/^\[|\]$/g, ''), port };
-    const connection = new Connection(url, secure ? tls.connect({ ...address, ...secure }) : net.connect(address));
-    await connection.limit(timeout, once(connection.socket, secure ? 'secureConnect' : 'connect'));
+  /**
+   * @param {URL} url @param {number} timeout @param {tls.ConnectionOptions} [secure]
+   * @param {(error: NodeJS.ErrnoException) => string} [explain] Describes a certificate that is not trusted.
+   */
+  static async open(url, timeout, secure, explain = String) {
+    const address = { host: url.hostname.replace(/^\[|\]$/g, ''), port: portOf(url) };
+    // The last option outweighs NODE_TLS_REJECT_UNAUTHORIZED.
+    const socket = secure ? tls.connect({ ...address, ...secure, rejectUnauthorized: true }) : net.connect(address);
+    const connection = new Connection(url, socket);
+    await connection.limit(timeout, once(socket, secure ? 'secureConnect' : 'connect')).catch(error => {
+      const isRefused = 'authorizationError' in socket && socket.authorizationError && !(error instanceof Unproved);
+      throw isRefused ? new Unproved(explain(error)) : error;
+    });
+    return connection;
+  }
+
+  /**
+   * Any user can listen on a free port, so a daemon gets a token only after it has proved itself.
+   * @param {URL} url @param {number} timeout @param {Token} token
+   */
+  static async prove(url, timeout, token) {
+    const connection = await Connection.open(url, timeout, token.tls(), error => token.explain(error)).catch(error => {
+      if (!/^(ERR_SSL_|EPROTO|ECONNRESET)/.test(error.code)) throw error;
+      const isPlain = /wrong.version.number|record.layer.failure/i.test(error.message);
+      throw new Unproved(
+        isPlain ? 'it does not use encryption, which a token needs' : `TLS has failed: ${error.message}`,
+      );
+    });
+    connection.token = token;
+    // The daemon knows only some of its names, but accepts each name without a dot.
+    connection.host = 'rumor';
     return connection;
   }
 
@@ -56,12 +85,17 @@ export class Connection {
    * @param {string} method @param {string} target @param {string | Uint8Array} [body]
    */
   async send(method, target, body, accept = '*/*') {
-    const token = this.tokenFile ? { authorization: `Bearer ${readBearer(this.tokenFile)}` } : {};
-    const headers = { host: this.url.host, accept, 'user-agent': 'rumor-node', ...token };
+    const token = this.token ? { authorization: `Bearer ${this.token.bearer}` } : {};
+    const headers = { host: this.host, accept, 'user-agent': 'rumor-node', ...token };
     const path = this.url.pathname.replace(/\/+$/, '') + target;
-    /** @type {http.IncomingMessage} */
+    /** @type {import('node:http').IncomingMessage} */
     const response = await new Promise((resolve, reject) => {
-      http.request({ agent: this.#agent, method, path, headers }, resolve).on('error', reject).end(body);
+      // Packages for proxies replace `http.request`, and its agent. Only this socket may get the token.
+      const request = new ClientRequest({ agent: this.#agent, method, path, headers }, resolve);
+      request.on('error', reject).on('socket', socket => {
+        if (socket === this.socket) request.end(body);
+        else request.destroy(new Error('a package has replaced the connection; exempt the client from it'));
+      });
     });
     const status = response.statusCode ?? 0;
     if (status < 300 || status === 424) return response; // the body of 424 is the result of a failed wait
@@ -70,8 +104,20 @@ export class Connection {
     if (!detail || !code) throw new Error(`status ${status} is no answer of a daemon`);
     if ((status === 400 || status === 404) && !response.headers['rumor-release'])
       throw new UnknownRelease(detail, code);
-    const lacksToken = status === 401 && !this.tokenFile;
+    const lacksToken = status === 401 && !this.token;
     throw new RumorError(lacksToken ? `${this.url.origin} requires a token; set RUMOR_TOKEN_FILE` : detail, code);
+  }
+
+  /** The file can be rotated. Returns false if the proof of this connection does not cover the new token. */
+  renewToken() {
+    if (!this.token) return true;
+    const { file, trust } = this.token;
+    try {
+      this.token = new Token(file);
+    } catch {
+      return false; // the next connection reports it
+    }
+    return isDeepStrictEqual(this.token.trust, trust);
   }
 
   /** @param {unknown} error @param {string} code */
@@ -132,7 +178,8 @@ export class Http {
 
   #reuse() {
     for (let connection; (connection = this.#idle.pop()); connection.socket.destroy()) {
-      if (connection.socket.writable && performance.now() - connection.idleSince < MAX_IDLE_MS) return connection;
+      const isOpen = connection.socket.writable && performance.now() - connection.idleSince < MAX_IDLE_MS;
+      if (isOpen && connection.renewToken()) return connection;
     }
   }
 
@@ -140,14 +187,14 @@ export class Http {
     const problems = [];
     for (const url of this.settings.urls) {
       try {
-        return (await this.#connectWithLocalToken(url)) ?? (await this.#connect(url));
+        return await this.#connect(url);
       } catch (error) {
         if (error instanceof RumorError) throw error;
-        const { code = '', message } = /** @type {NodeJS.ErrnoException} */ (error);
+        const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
         problems.push(
           code === 'ECONNREFUSED'
             ? `${url.origin} refuses the connection; is the daemon running, and has it --http?`
-            : `cannot connect to ${url.origin}: ${message}${/CERT|VERIFY/.test(code) ? '; check RUMOR_TLS_CA' : ''}`,
+            : `cannot ${error instanceof Unproved ? 'verify' : 'connect to'} ${url.origin}: ${message}`,
         );
       }
     }
@@ -156,27 +203,33 @@ export class Http {
 
   /** @param {URL} url */
   async #connect(url) {
+    const { settings, timeout } = this;
+    let failure;
+    for (const token of settings.tokensToProve(url)) {
+      try {
+        const connection = await Connection.prove(url, timeout, token);
+        settings.remember(token);
+        return connection;
+      } catch (error) {
+        if (!(error instanceof Unproved) || settings.needsProof(url)) throw error;
+        failure ??= error.message;
+      }
+    }
+    const before = failure ? `${failure}; ` : '';
+    const token = settings.tokenFile ? new Token(settings.tokenFile) : undefined;
     const servername = net.isIP(url.hostname) || url.hostname.startsWith('[') ? undefined : url.hostname;
-    const secure = url.protocol === 'https:' ? { ...this.settings.tls(), servername } : undefined;
-    const connection = await Connection.open(url, this.timeout, secure);
-    connection.tokenFile = this.settings.tokenFile;
+    const secure = url.protocol === 'https:' ? { ...settings.tls(), servername } : undefined;
+    /** @param {Error} error */
+    const explain = error =>
+      `${before}its certificate is not trusted for this host: ${error.message}; check RUMOR_TLS_CA`;
+    const connection = await Connection.open(url, timeout, secure, explain);
+    const refusal = !secure && settings.refusalOfPlain(connection.socket);
+    if (refusal) {
+      connection.socket.destroy();
+      throw new Unproved(before + refusal);
+    }
+    connection.token = token;
     return connection;
-  }
-
-  /**
-   * Any user can listen on a free port, so a daemon gets its token only after it has proved its certificate.
-   * @param {URL} url
-   */
-  async #connectWithLocalToken(url) {
-    const tokens = this.settings.tokenFile || this.settings.files.cert ? undefined : localTokens();
-    if (!tokens?.size) return;
-    // A daemon with security accepts TLS at an http:// URL too. The whole certificate is compared below.
-    const connection = await Connection.open(url, this.timeout, { rejectUnauthorized: false }).catch(() => {});
-    if (!connection) return;
-    const certificate = /** @type {tls.TLSSocket} */ (connection.socket).getPeerCertificate();
-    connection.tokenFile = tokens.get(certificate.fingerprint256) ?? '';
-    if (connection.tokenFile) return connection;
-    connection.socket.destroy();
   }
 
   /** Only the last acknowledgements may follow `close`. */

@@ -1,13 +1,16 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import http from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { Rumor } from '../lib/client.js';
-import { readBearer, Settings } from '../lib/settings.js';
+import { Settings } from '../lib/settings.js';
+import { Token } from '../lib/token.js';
 import { CURRENT, FakeDaemon, until } from './fake-daemon.js';
 
+const LOCAL_TOKEN = `bearer secret\nserver ${'A'.repeat(43)}\nnode 127.0.0.1:`;
 const options = { name: 'c', onGap() {} };
 const record = (id = '1', payload = 'text') => ({ id, topic: 'news', payload, ack: id });
 
@@ -22,6 +25,8 @@ beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), 'rumor-'));
   tokenFile = join(directory, 'web.token');
   process.env = { RUMOR_DATA_DIR: directory };
+  // The host of the test can have the secret of a real daemon.
+  writeFileSync(join(directory, 'unsecured-1'), '');
   daemon = await new FakeDaemon().start();
   rumor = new Rumor({ url: daemon.url, timeout: 60_000, logger: { warn() {} } });
 });
@@ -35,6 +40,7 @@ afterEach(async () => {
 test('finds the daemon', () => {
   const urls = () => new Settings({}).urls.map(String);
   assert.deepEqual(urls(), ['http://127.0.0.1:7500/']);
+  assert.equal(String(new Settings({ tokenFile }).urls), 'https://127.0.0.1:7500/');
   process.env.RUMOR_NODE = 'n1, [::1]:7401';
   assert.deepEqual(urls(), ['https://n1:7500/', 'http://[::1]:7501/']);
   process.env.RUMOR_URL = 'https://rumor/below/';
@@ -49,13 +55,13 @@ test('refuses bad settings', async () => {
 });
 
 test('reads token files', () => {
-  assert.throws(() => readBearer(tokenFile), /cannot read the token file/);
+  assert.throws(() => new Token(tokenFile), /cannot read the token file/);
   for (const text of ['\ufeffbearer a-_1\r\n', '# bearer old\nname web\n  bearer\ta-_1 # new']) {
     writeFileSync(tokenFile, text);
-    assert.equal(readBearer(tokenFile), 'a-_1');
+    assert.equal(new Token(tokenFile).bearer, 'a-_1');
   }
   writeFileSync(tokenFile, 'bearer\nkey secret\n');
-  assert.throws(() => readBearer(tokenFile), /no valid line 'bearer'/);
+  assert.throws(() => new Token(tokenFile), /no valid line 'bearer'/);
 });
 
 test('rereads a rotated token', async () => {
@@ -77,6 +83,58 @@ test('a failed wait names the hosts', async () => {
     id: 'n1~a/7',
     hosts: ['n2'],
   });
+});
+
+/** The fake daemon has no security. ClientProofIT has the tests with real daemons. @param {string} [url] */
+async function write(url) {
+  process.env.RUMOR_NODE = `127.0.0.1:${nodePort()}`;
+  const client = new Rumor({ url, timeout: 60_000 });
+  await client.set('key', 'value').finally(() => client.close());
+}
+
+const nodePort = () => Number(new URL(daemon.url).port) - 100;
+
+test('a token needs a proof', async () => {
+  process.env.RUMOR_TOKEN_FILE = tokenFile;
+  writeFileSync(tokenFile, LOCAL_TOKEN);
+  await assert.rejects(write(), { code: 'unreachable', message: /does not use encryption/ });
+  for (const trust of ['', 'server short', 'authority AAAA']) {
+    writeFileSync(tokenFile, `bearer secret\n${trust}`);
+    await assert.rejects(write(), { code: 'denied', message: /no valid line 'server'/ });
+  }
+  assert.deepEqual(daemon.requests, []);
+});
+
+test('a local token claims its port until a mark ends the claim', async () => {
+  writeFileSync(join(directory, 'local.token'), LOCAL_TOKEN + (nodePort() + 1));
+  await write();
+  writeFileSync(join(directory, 'local.token'), LOCAL_TOKEN + nodePort());
+  const message = new RegExp(`local.token belongs .*/unsecured-${nodePort()}$`);
+  for (const url of [undefined, daemon.url]) await assert.rejects(write(url), { code: 'unreachable', message });
+  writeFileSync(join(directory, `unsecured-${nodePort()}`), '');
+  await write();
+  assert.deepEqual(
+    daemon.requests.map(each => each.authorization),
+    [undefined, undefined],
+  );
+});
+
+test('a damaged local token claims all ports', async () => {
+  writeFileSync(join(directory, 'local.token'), '');
+  await write();
+  rmSync(join(directory, 'unsecured-1'));
+  await assert.rejects(write(), /local.token belongs to a daemon with security/);
+});
+
+test('a package for proxies cannot redirect a request', async context => {
+  const proxy = await new FakeDaemon().start();
+  context.after(proxy.close);
+  const { request } = http;
+  /** @param {http.RequestOptions} given @param {() => void} callback */
+  const redirect = (given, callback) => request(proxy.url, { ...given, agent: false }, callback);
+  context.mock.method(http, 'request', redirect);
+  await write();
+  assert.deepEqual([daemon.requests.length, proxy.requests], [1, []]);
 });
 
 test('a lost write is not repeated', async () => {

@@ -8,8 +8,8 @@ from typing import Any, Literal, TypeVar, overload
 from ._client import Data, Rumor, Wait
 from ._consumer import Consumer
 from ._results import Result
-from ._settings import File
 from ._stream import Stream
+from ._token import File
 from ._watch import OnChange, Watch
 
 T = TypeVar("T")

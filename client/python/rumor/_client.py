@@ -8,8 +8,9 @@ from typing import Any, Literal, overload
 from ._consumer import Consumer
 from ._http import Http, target
 from ._results import Json, Result, RumorError, WaitError, content, handled, not_text, stored
-from ._settings import File, Settings
+from ._settings import Settings
 from ._stream import close_streams
+from ._token import File
 from ._watch import OnChange, Watch
 
 Data = str | bytes

@@ -13,7 +13,8 @@ from http.client import HTTPConnection, HTTPException, HTTPResponse
 from urllib.parse import quote, urlencode
 
 from ._results import RumorError
-from ._settings import Address, File, Settings, local_tokens, read_bearer
+from ._settings import Address, Settings
+from ._token import Token, read_token
 
 # The oldest daemon that this client can use. Each request states it, so an older daemon refuses before it acts.
 RELEASE = "0.8"
@@ -34,25 +35,46 @@ class UnknownRelease(RumorError):
     """The refusal of a daemon that has not stated its release, and so may not know the parameter "requires"."""
 
 
+class Unproved(Exception):
+    """The listener may be another program than the daemon."""
+
+
 class Connection:
-    def __init__(self, address: Address, timeout: float, tls: ssl.SSLContext | None, name: str | None = None) -> None:
+    def __init__(self, address: Address, timeout: float) -> None:
         self.address = address
-        self.token_file: File | None = None
+        self.token: Token | None = None
         self.idle_since = 0.0
+        # The daemon knows only some of its names, but accepts each name without a dot.
+        self._host: dict[str, str] = {}
         self._response: HTTPResponse | None = None
         self.socket = socket.create_connection((address.host, address.port), timeout)
         _connections.add(self)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, True)
-        if tls:
-            self.socket = tls.wrap_socket(self.socket, server_hostname=name)
         self._http = HTTPConnection(address.host, address.port)
         self._http.sock, self._http.auto_open = self.socket, False
 
+    def encrypt(self, tls: ssl.SSLContext, name: str | None) -> ssl.SSLSocket:
+        # A fork during the handshake must find the socket.
+        secure = tls.wrap_socket(self.socket, server_hostname=name, do_handshake_on_connect=False)
+        self.socket = self._http.sock = secure
+        secure.do_handshake()
+        return secure
+
+    def prove(self, token: Token) -> None:
+        """Any user can listen on a free port, so a daemon gets a token only after it has proved itself."""
+        try:
+            certificate = self.encrypt(*token.tls()).getpeercert() or {}
+        except (ssl.SSLError, ConnectionResetError) as error:
+            raise Unproved(token.explain(error)) from error
+        if not token.accepts(certificate):
+            raise Unproved(f"its certificate is not for a node of cluster '{token.trust.cluster}'")
+        self.token, self._host = token, {"Host": "rumor"}
+
     def send(self, method: str, target: str, body: bytes | None, timeout: float, accept: str = "*/*") -> HTTPResponse:
         """Returns the response before its body is read. Raises the error of the daemon."""
-        headers = {"Accept": accept, "User-Agent": "rumor-python"}
-        if self.token_file:
-            headers["Authorization"] = "Bearer " + read_bearer(self.token_file)
+        headers = {"Accept": accept, "User-Agent": "rumor-python"} | self._host
+        if self.token:
+            headers["Authorization"] = "Bearer " + self.token.bearer
         self.socket.settimeout(timeout)
         with suppress(BrokenPipeError, ConnectionResetError):  # the daemon can refuse a large body before its end
             self._http.request(method, self.address.path + target, body, headers)
@@ -64,7 +86,7 @@ class Connection:
             error = RumorError(problem["detail"], problem["code"])
         except (ValueError, LookupError, TypeError):
             raise HTTPException(f"status {response.status} is no answer of a daemon") from None
-        if response.status == 401 and not self.token_file:
+        if response.status == 401 and not self.token:
             raise RumorError(f"{self.address.url} requires a token; set RUMOR_TOKEN_FILE", error.code)
         if response.status in (400, 404) and "Rumor-Release" not in response.headers:
             raise UnknownRelease(str(error), error.code)
@@ -84,6 +106,15 @@ class Connection:
         except OSError as error:
             is_open = isinstance(error, BlockingIOError | ssl.SSLWantReadError)
             return is_open and time.monotonic() - self.idle_since < MAX_IDLE_SECONDS
+        return False
+
+    def renew_token(self) -> bool:
+        """The file can be rotated. Returns False if the proof of this connection does not cover the new token."""
+        if not (old := self.token):
+            return True
+        with suppress(RumorError):  # the next connection reports it
+            self.token = read_token(old.file)
+            return self.token.trust == old.trust
         return False
 
     def interrupt(self) -> None:
@@ -145,7 +176,7 @@ class Http:
 
     def _reuse(self) -> Connection | None:
         with suppress(IndexError):
-            while not (connection := self._idle.pop()).is_reusable():
+            while not ((connection := self._idle.pop()).is_reusable() and connection.renew_token()):
                 connection.close()
             return connection
         return None
@@ -154,35 +185,50 @@ class Http:
         problems = []
         for address in self.settings.addresses:
             try:
-                return self._connect_with_local_token(address) or self._connect(address)
+                return self._connect(address)
             except ConnectionRefusedError:
                 problems.append(f"{address.url} refuses the connection; is the daemon running, and has it --http?")
-            except ssl.SSLCertVerificationError as error:
-                problems.append(f"cannot verify {address.url}: {error.verify_message}; check RUMOR_TLS_CA")
+            except Unproved as error:
+                problems.append(f"cannot verify {address.url}: {error}")
             except OSError as error:
                 problems.append(f"cannot connect to {address.url}: {error}")
         raise RumorError("; ".join(problems), "unreachable")
 
     def _connect(self, address: Address) -> Connection:
-        connection = Connection(address, self.timeout, self.settings.tls() if address.is_https else None, address.host)
-        connection.token_file = self.settings.token_file
+        settings, problems = self.settings, []
+        for token in settings.tokens_to_prove(address):
+            try:
+                with self._open(address) as connection:
+                    connection.prove(token)
+                settings.remember(token)
+                return connection
+            except Unproved as error:
+                problems.append(str(error))
+        if settings.needs_proof(address):
+            raise Unproved(problems[0])
+        with self._open(address) as connection:
+            if address.is_https:
+                try:
+                    connection.encrypt(settings.tls(), address.host)
+                except ssl.SSLCertVerificationError as error:
+                    problem = (
+                        f"its certificate is not trusted for this host: {error.verify_message}; check RUMOR_TLS_CA"
+                    )
+                    raise Unproved("; ".join([*problems[:1], problem])) from error
+            elif refusal := settings.refusal_of_plain(connection.socket):
+                raise Unproved("; ".join([*problems[:1], refusal]))
+            connection.token = read_token(settings.token_file) if settings.token_file else None
         return connection
 
-    def _connect_with_local_token(self, address: Address) -> Connection | None:
-        """Any user can listen on a free port, so a daemon gets its token only after it has proved its certificate."""
-        tokens = {} if self.settings.token_file or self.settings.certificate else local_tokens()
-        if not tokens:
-            return None
-        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the whole certificate is compared below
-        with suppress(ssl.SSLError, ConnectionResetError):  # a daemon with security accepts TLS at an http:// URL too
-            connection = Connection(address, self.timeout, tls)
-            assert isinstance(connection.socket, ssl.SSLSocket)
-            connection.token_file = tokens.get(connection.socket.getpeercert(binary_form=True) or b"")
-            if connection.token_file:
-                return connection
+    @contextmanager
+    def _open(self, address: Address) -> Iterator[Connection]:
+        """Closes the connection only after an error."""
+        connection = Connection(address, self.timeout)
+        try:
+            yield connection
+        except BaseException:
             connection.close()
-        return None
+            raise
 
     def if_open(self) -> "Http":
         """Only the last acknowledgements may follow `close`."""

@@ -65,6 +65,9 @@ class Handler(BaseHTTPRequestHandler):
 
     do_GET = do_PUT = do_POST
 
+    def log_message(self, *_: object) -> None:
+        """Each attempt of TLS would print an error."""
+
     def begin(self, status: int, headers: dict[str, str]) -> None:
         self.send_response_only(status)
         for name, value in (headers | self.server.headers).items():

@@ -10,15 +10,18 @@ import threading
 import time
 import unittest
 from collections.abc import Callable, Mapping
+from functools import partial
 from pathlib import Path
 from unittest import mock
 
 from fake_daemon import CURRENT, PATIENCE, FakeDaemon
 
 from rumor import AsyncRumor, Record, Rumor, RumorError, WaitError
-from rumor._settings import Settings, read_bearer
+from rumor._settings import Settings
+from rumor._token import read_token
 
 GAP = {"gap": {}, "ack": "gap"}
+LOCAL_TOKEN = f"bearer secret\nserver {'A' * 43}\nnode "
 logging.disable()
 
 
@@ -44,6 +47,9 @@ class ClientTest(unittest.TestCase):
         for each in directory.cleanup, environment.stop, self.daemon.server_close, self.daemon.shutdown:
             self.addCleanup(each)
         self.addCleanup(self.rumor.close)
+        secret = mock.patch("rumor._local.SECRET_OF_PACKAGE", str(self.token.with_name("cluster.secret")))
+        secret.start()
+        self.addCleanup(secret.stop)
 
     def fails(self, code: str, text: str, call: Callable[[], object]) -> RumorError:
         with self.assertRaisesRegex(RumorError, text) as caught:
@@ -56,6 +62,8 @@ class SettingsTest(ClientTest):
     def test_finds_the_daemon(self) -> None:
         for variables, urls in [
             ({}, ["http://127.0.0.1:7500"]),
+            ({"RUMOR_TOKEN_FILE": "web.token"}, ["https://127.0.0.1:7500"]),
+            ({f"RUMOR_CLIENT_{each}": "web.pem" for each in ("CERT", "KEY", "CA")}, ["https://127.0.0.1:7500"]),
             ({"RUMOR_NODE": "n1, [::1]:7401"}, ["https://n1:7500", "http://[::1]:7501"]),
             ({"RUMOR_NODE": "n1", "RUMOR_URL": "https://rumor/below/"}, ["https://rumor/below/"]),
         ]:
@@ -63,9 +71,8 @@ class SettingsTest(ClientTest):
                 self.assertEqual([each.url for each in Settings(None, None, None).addresses], urls)
 
     def test_finds_the_address_in_the_local_token(self) -> None:
-        self.token.write_text("name local\nnode 192.0.2.7:7403\n")
-        with mock.patch("rumor._settings.local_tokens", return_value={b"": self.token}):
-            settings = Settings(None, None, None)
+        self.token.with_name("local.token").write_text(LOCAL_TOKEN + "192.0.2.7:7403")
+        settings = Settings(None, None, None)
         self.assertEqual([each.url for each in settings.addresses], ["http://127.0.0.1:7503", "https://192.0.2.7:7503"])
         self.assertFalse(settings.names_several)
 
@@ -76,16 +83,16 @@ class SettingsTest(ClientTest):
         self.assertRaisesRegex(ValueError, "only one", Rumor().watch, "flags/")
 
     def test_reads_token_files(self) -> None:
-        self.fails("denied", "cannot read the token file", lambda: read_bearer(self.token))
+        self.fails("denied", "cannot read the token file", lambda: read_token(self.token))
         for text in "\ufeffbearer a-_1\r\n", "# bearer old\nname web\n  bearer\ta-_1 # new":
             self.token.write_bytes(text.encode())
-            self.assertEqual(read_bearer(self.token), "a-_1")
+            self.assertEqual(read_token(self.token).bearer, "a-_1")
         self.token.write_bytes(b"# f\xfcr Z\xfcrich\rbearer a-_1\r")
-        self.assertEqual(read_bearer(self.token), "a-_1")
+        self.assertEqual(read_token(self.token).bearer, "a-_1")
         self.token.write_bytes(b"bearer a\xfc\n")
-        self.fails("denied", "no valid line 'bearer'", lambda: read_bearer(self.token))
+        self.fails("denied", "no valid line 'bearer'", lambda: read_token(self.token))
         self.token.write_text("bearer\nkey secret\n")
-        self.fails("denied", "no valid line 'bearer'", lambda: read_bearer(self.token))
+        self.fails("denied", "no valid line 'bearer'", lambda: read_token(self.token))
 
     def test_rereads_a_rotated_token(self) -> None:
         with Rumor(self.daemon.url, token_file=self.token) as rumor:
@@ -93,6 +100,48 @@ class SettingsTest(ClientTest):
                 self.token.write_text(f"bearer {bearer}\n")
                 rumor.set("key", "value")
         self.assertEqual([each.authorization for each in self.daemon.requests], ["Bearer old", "Bearer new"])
+
+
+class SecurityTest(ClientTest):
+    """The fake daemon has no security. ClientProofIT has the tests with real daemons."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.root, self.port = self.token.parent, self.daemon.server_port - 100
+        os.environ["RUMOR_NODE"] = f"127.0.0.1:{self.port}"
+        (self.root / "default/n1").mkdir(parents=True)
+        self.local = self.root / "default/n1/local.token"
+
+    def write(self, url: str | None = None) -> None:
+        with Rumor(url, timeout=PATIENCE) as rumor:
+            rumor.set("key", "value")
+
+    def test_a_token_needs_a_proof(self) -> None:
+        os.environ["RUMOR_TOKEN_FILE"] = str(self.token)
+        self.token.write_text(LOCAL_TOKEN)
+        self.fails("unreachable", "does not use encryption", self.write)
+        for trust in "", "server short", "authority AAAA":
+            self.token.write_text(f"bearer secret\n{trust}")
+            self.fails("denied", "no valid line 'server'", self.write)
+        self.assertEqual(self.daemon.requests, [])
+
+    def test_a_local_token_claims_its_port_until_a_mark_ends_the_claim(self) -> None:
+        self.local.write_text(f"{LOCAL_TOKEN}127.0.0.1:{self.port + 1}")
+        self.write()
+        self.local.write_text(f"{LOCAL_TOKEN}127.0.0.1:{self.port}")
+        (self.root / f"unsecured-{self.port + 1}").touch()
+        for url in None, self.daemon.url:
+            self.fails("unreachable", f"local.token belongs .*/unsecured-{self.port}$", partial(self.write, url))
+        self.local.with_name(f"unsecured-{self.port}").touch()
+        self.write()
+        self.assertEqual([each.authorization for each in self.daemon.requests], [None, None])
+
+    def test_a_damaged_token_and_the_secret_claim_all_ports(self) -> None:
+        for file in self.root / "cluster.secret", self.local:
+            file.touch()
+            self.fails("unreachable", f"{file.name} belongs to a daemon with security", self.write)
+        (self.root / f"unsecured-{self.port}").touch()
+        self.write()
 
 
 class RequestTest(ClientTest):
