@@ -13,7 +13,9 @@ import { Token, Unproved } from './token.js';
 const RELEASE = '0.8';
 // The daemon closes a connection that is idle for 30 s. A write at that moment would have an unknown outcome.
 const MAX_IDLE_MS = 10_000;
-const MAX_IDLE_CONNECTIONS = 16;
+const MAX_IDLE_CONNECTIONS = 64;
+// A TLS handshake costs as much as 20 requests, so a burst mostly waits for connections that become free.
+const MAX_HANDSHAKES = 2;
 
 /** @param {string} path @param {Record<string, unknown>} parameters */
 export function target(path, parameters = {}) {
@@ -30,6 +32,7 @@ export class Connection {
   /** @type {Token | undefined} */
   token;
   idleSince = 0;
+  willClose = false;
   #agent = new Agent({ keepAlive: true, maxSockets: 1 });
 
   /** @param {URL} url @param {net.Socket} socket */
@@ -98,6 +101,7 @@ export class Connection {
       });
     });
     const status = response.statusCode ?? 0;
+    this.willClose = response.headers.connection === 'close';
     if (status < 300 || status === 424) return response; // the body of 424 is the result of a failed wait
     const text = Buffer.concat(await response.toArray()).toString();
     const { detail, code } = text.startsWith('{') ? JSON.parse(text) : {};
@@ -130,6 +134,9 @@ export class Http {
   isClosed = false;
   /** @type {Connection[]} */
   #idle = [];
+  #handshakes = 0;
+  /** @type {{ resolve(value?: unknown): void, reject(error: unknown): void }[]} */
+  #waiting = [];
 
   /** @param {import('./settings.js').Settings} settings @param {number} timeout */
   constructor(settings, timeout) {
@@ -139,19 +146,26 @@ export class Http {
 
   /** @param {string} method @param {string} target @param {string | Uint8Array} [body] */
   async request(method, target, body, wait = 0) {
-    const connection = this.#reuse() ?? (await this.connect());
+    const connection = await this.#acquire();
     try {
       const response = await connection.limit(this.timeout + wait, connection.send(method, target, body));
       const data = Buffer.concat(await connection.limit(this.timeout, response.toArray()));
-      connection.idleSince = performance.now();
-      const isLast = response.headers.connection === 'close' || this.isClosed;
-      if (isLast || this.#idle.length >= MAX_IDLE_CONNECTIONS) connection.socket.destroy();
-      else this.#idle.push(connection);
+      this.#release(connection, true);
       return { response, data };
     } catch (error) {
-      connection.socket.destroy();
+      // The read of an absent key is common, and leaves the connection intact.
+      this.#release(connection, method === 'GET' && error instanceof RumorError && error.code === 'not_known');
       throw connection.failure(await this.checkRelease(error), method === 'GET' ? 'unreachable' : 'outcome_unknown');
     }
+  }
+
+  /** @param {Connection} connection @param {boolean} isIntact */
+  #release(connection, isIntact) {
+    connection.idleSince = performance.now();
+    const isLast = !isIntact || connection.willClose || this.isClosed;
+    if (isLast || this.#idle.length >= MAX_IDLE_CONNECTIONS) connection.socket.destroy();
+    else this.#idle.push(connection);
+    this.#waiting.shift()?.resolve();
   }
 
   /** Returns the error to report. @param {unknown} error */
@@ -173,6 +187,25 @@ export class Http {
       return JSON.parse(Buffer.concat(await connection.limit(this.timeout, status)).toString()).version;
     } finally {
       connection.socket.destroy();
+    }
+  }
+
+  async #acquire() {
+    let connection;
+    while (!(connection = this.#reuse()) && this.#handshakes >= MAX_HANDSHAKES) {
+      await new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }));
+    }
+    if (connection) return connection;
+    this.#handshakes++;
+    try {
+      return await this.connect();
+    } catch (error) {
+      // Otherwise each of them would add a timeout.
+      for (const each of this.#waiting.splice(0)) each.reject(error);
+      throw error;
+    } finally {
+      this.#handshakes--;
+      this.#waiting.shift()?.resolve();
     }
   }
 

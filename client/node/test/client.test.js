@@ -137,6 +137,16 @@ test('a package for proxies cannot redirect a request', async context => {
   assert.deepEqual([daemon.requests.length, proxy.requests], [1, []]);
 });
 
+test('a burst shares connections, and fails together', async () => {
+  const burst = () => Promise.allSettled(Array.from({ length: 500 }, () => rumor.set('key', 'value')));
+  assert.ok((await burst()).every(each => each.status === 'fulfilled'));
+  assert.ok(new Set(daemon.requests.map(each => each.port)).size < 250);
+  await rumor.close();
+  rumor = new Rumor({ url: daemon.url, tokenFile });
+  const errors = (await burst()).map(each => each.status === 'rejected' && each.reason.code);
+  assert.deepEqual([...new Set(errors)], ['denied']);
+});
+
 test('a lost write is not repeated', async () => {
   daemon.answers = [
     [0, ''],
@@ -162,6 +172,7 @@ test('only the daemon says that a key is absent', async () => {
   ];
   assert.equal(await rumor.get('key'), undefined);
   await assert.rejects(rumor.get('key'), { code: 'unreachable' });
+  assert.equal(daemon.requests[0].port, daemon.requests[1].port);
 });
 
 test('an old daemon gets one clear error', async () => {

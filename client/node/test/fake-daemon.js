@@ -18,7 +18,7 @@ export async function until(condition) {
 
 export class FakeDaemon {
   url = '';
-  /** @type {{ query: URLSearchParams, body: string, authorization?: string }[]} */
+  /** @type {{ query: URLSearchParams, body: string, authorization?: string, port?: number }[]} */
   requests = [];
   /** @type {[number, unknown][]} The status and the body for each next request that is no stream. 0 closes the connection. */
   answers = [];
@@ -35,7 +35,7 @@ export class FakeDaemon {
   #server = createServer(async (request, response) => {
     const { pathname, searchParams: query } = new URL(request.url ?? '', this.url);
     const body = await text(request);
-    this.requests.push({ query, body, authorization: request.headers.authorization });
+    this.requests.push({ query, body, authorization: request.headers.authorization, port: request.socket.remotePort });
     if (/\/(records|keys)$/.test(pathname)) {
       await setTimeout(this.streamDelay);
       response.writeHead(200, { 'rumor-process': 'process-1' });

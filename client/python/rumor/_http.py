@@ -5,6 +5,7 @@ import os
 import re
 import socket
 import ssl
+import threading
 import time
 import weakref
 from collections.abc import Iterator
@@ -20,7 +21,9 @@ from ._token import Token, read_token
 RELEASE = "0.8"
 # The daemon closes a connection that is idle for 30 s. A write at that moment would have an unknown outcome.
 MAX_IDLE_SECONDS = 10
-MAX_IDLE_CONNECTIONS = 16
+MAX_IDLE_CONNECTIONS = 64
+# A TLS handshake costs as much as 20 requests.
+MAX_HANDSHAKES = 2
 
 _connections: "weakref.WeakSet[Connection]" = weakref.WeakSet()
 _inherited: "list[Connection]" = []
@@ -99,6 +102,10 @@ class Connection:
         except (OSError, HTTPException) as error:
             raise RumorError(f"the connection to {self.address.url} has failed: {error}", code) from error
 
+    @property
+    def will_close(self) -> bool:
+        return not self._response or self._response.will_close
+
     def is_reusable(self) -> bool:
         try:
             self.socket.settimeout(0)
@@ -129,31 +136,46 @@ class Connection:
 
 
 class Http:
-    """Keeps idle connections for all threads. It has no lock, so a fork cannot leave one locked."""
+    """Keeps idle connections for all threads. Each process has its own lock, so a fork cannot leave one locked."""
 
     def __init__(self, settings: Settings, timeout: float) -> None:
         self.settings = settings
         self.timeout = timeout
         self.is_closed = False
         self._idle: list[Connection] = []
+        self._handshakes: dict[int, threading.Semaphore] = {}
 
     def request(
         self, method: str, target: str, body: bytes | None = None, wait: float = 0
     ) -> tuple[HTTPResponse, bytes]:
-        connection = self._reuse() or self.connect()
+        connection = self._reuse() or self._acquire()
         try:
             with self.release_check(), connection.errors("unreachable" if method == "GET" else "outcome_unknown"):
                 response = connection.send(method, target, body, self.timeout + wait)
                 data = response.read()
-        except BaseException:
-            connection.close()
+        except BaseException as error:
+            # The read of an absent key is common, and leaves the connection intact.
+            self._release(connection, method == "GET" and isinstance(error, RumorError) and error.code == "not_known")
             raise
-        connection.idle_since = time.monotonic()
-        if response.will_close or self.is_closed or len(self._idle) >= MAX_IDLE_CONNECTIONS:
-            connection.close()
-        else:
-            self._idle.append(connection)
+        self._release(connection, True)
         return response, data
+
+    def _acquire(self) -> Connection:
+        """Most threads of a burst wait here, and then find a connection that has become free."""
+        handshakes = self._handshakes.setdefault(os.getpid(), threading.Semaphore(MAX_HANDSHAKES))
+        has_turn = handshakes.acquire(timeout=self.timeout)
+        try:
+            return self._reuse() or self.connect()
+        finally:
+            if has_turn:
+                handshakes.release()
+
+    def _release(self, connection: Connection, is_intact: bool) -> None:
+        connection.idle_since = time.monotonic()
+        if is_intact and not (connection.will_close or self.is_closed) and len(self._idle) < MAX_IDLE_CONNECTIONS:
+            self._idle.append(connection)
+        else:
+            connection.close()
 
     @contextmanager
     def release_check(self) -> Iterator[None]:

@@ -18,6 +18,7 @@ class Request(NamedTuple):
     query: dict[str, str]
     body: str
     authorization: str | None
+    port: int
 
 
 class FakeDaemon(ThreadingHTTPServer):
@@ -49,7 +50,8 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         url, body = urlsplit(self.path), self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
-        request = Request(url.path, dict(parse_qsl(url.query)), body, self.headers["Authorization"])
+        query, port = dict(parse_qsl(url.query)), self.client_address[1]
+        request = Request(url.path, query, body, self.headers["Authorization"], port)
         self.server.requests.append(request)
         if url.path.endswith(("/records", "/keys")):
             self.stream(request.query.get("process", f"process-{len(self.server.requests)}"))

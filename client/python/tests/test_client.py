@@ -165,6 +165,7 @@ class RequestTest(ClientTest):
         self.daemon.answers = [(404, {"code": "not_known", "detail": "no such key"}), (404, "Not Found")]
         self.assertIsNone(self.rumor.get("key"))
         self.fails("unreachable", "status 404", lambda: self.rumor.get("key"))
+        self.assertEqual(len({each.port for each in self.daemon.requests}), 1)
 
     def test_an_old_daemon_gets_one_clear_error(self) -> None:
         self.daemon.headers = {}
