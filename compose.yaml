@@ -26,7 +26,6 @@ x-shop: &shop
     - ./deploy/example/shop:/shop:ro,z
     - ./client/python:/client:ro,z
     - shop-token:/run/secrets/rumor:ro
-    - ca:/run/rumor:ro
   restart: unless-stopped
   read_only: true
   tmpfs: /tmp:size=16m
@@ -35,15 +34,13 @@ x-shop: &shop
 
 x-shop-environment: &shop-environment
   RUMOR_TOKEN_FILE: /run/secrets/rumor/token
-  RUMOR_TLS_CA: /run/rumor/ca.crt
 
 x-shop-files: &shop-files
   init-shop: {condition: service_completed_successfully}
-  init-ca: {condition: service_completed_successfully}
 
 services:
   # The seeds, Prometheus and the service `admin` find all daemons under the name `rumor`. Each daemon has a second name
-  # for its applications, because the authority does not certify the name of a member.
+  # for applications without a client of Rumor, because the authority does not certify the name of a member.
   n1:
     <<: *daemon
     hostname: n1
@@ -77,17 +74,17 @@ services:
 
   shop1:
     <<: *shop
-    environment: {<<: *shop-environment, RUMOR_URL: "https://n1.rumor:7500"}
+    environment: {<<: *shop-environment, RUMOR_NODE: n1}
     depends_on: {<<: *shop-files, n1: {condition: service_healthy}}
     ports: ["127.0.0.1:${SHOP1_PORT:-8001}:8000"]
   shop2:
     <<: *shop
-    environment: {<<: *shop-environment, RUMOR_URL: "https://n2.rumor:7500"}
+    environment: {<<: *shop-environment, RUMOR_NODE: n2}
     depends_on: {<<: *shop-files, n2: {condition: service_healthy}}
     ports: ["127.0.0.1:${SHOP2_PORT:-8002}:8000"]
   shop3:
     <<: *shop
-    environment: {<<: *shop-environment, RUMOR_URL: "https://n3.rumor:7500"}
+    environment: {<<: *shop-environment, RUMOR_NODE: n3}
     depends_on: {<<: *shop-files, n3: {condition: service_healthy}}
     ports: ["127.0.0.1:${SHOP3_PORT:-8003}:8000"]
   init-shop:
@@ -95,14 +92,13 @@ services:
     profiles: [shop]
     command: init /credentials --as shop --allow 'read cache.* get flags/' --token-file /data/token
     volumes: ["shop-token:/data"]
-  init-ca:
-    extends: {file: deploy/compose.yaml, service: init-ca}
-    profiles: [shop]
 
   init:
     extends: {file: deploy/compose.yaml, service: init}
   init-admin:
     extends: {file: deploy/compose.yaml, service: init-admin}
+  init-ca:
+    extends: {file: deploy/compose.yaml, service: init-ca}
   admin:
     extends: {file: deploy/compose.yaml, service: admin}
   prometheus:

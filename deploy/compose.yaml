@@ -45,10 +45,9 @@ services:
     command: init /credentials --as compose-admin --allow admin --token-file /data/token
     volumes: ["credentials:/credentials", "admin-token:/data"]
 
-  # Writes the certificate with which applications verify the daemons.
+  # Writes the certificate with which Prometheus and other HTTPS clients verify the daemons.
   init-ca:
     <<: *init
-    profiles: [discovery]
     depends_on: *after-init
     command: authority --output /data/ca.crt
     volumes: ["credentials:/credentials:ro", "ca:/data"]
@@ -114,9 +113,11 @@ services:
       - ./prometheus:/etc/prometheus:ro,z
       - prometheus:/prometheus
       - metrics-token:/run/secrets/rumor:ro
+      - ca:/run/rumor:ro
     # This group can read the token.
     group_add: ["65532"]
-    depends_on: *after-init
+    depends_on:
+      init-ca: {condition: service_completed_successfully}
     restart: unless-stopped
 
   grafana:

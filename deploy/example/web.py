@@ -38,9 +38,6 @@ def agent(path, body=None):
     if token_file := os.environ.get("CONSUL_HTTP_TOKEN_FILE"):
         request.add_header("X-Consul-Token", Path(token_file).read_text().strip())
     tls = ssl.create_default_context(cafile=os.environ.get("CONSUL_CACERT"))
-    if os.environ.get("CONSUL_HTTP_SSL_VERIFY") == "false":
-        tls.check_hostname = False
-        tls.verify_mode = ssl.CERT_NONE
     try:
         with urlopen(request, body and json.dumps(body).encode(), timeout=8, context=tls):
             return True

@@ -13,10 +13,10 @@ scrape_configs:
       # Prometheus 2.34 has no default for the type in http_sd_configs.
       type: Bearer
       credentials_file: /run/secrets/rumor/metrics.token
-    # With a secret, each daemon signs its own certificate. The token cannot read keys. If the daemons use
-    # --tls-cert, set ca_file instead.
+    # The output of `rumor authority` verifies each daemon under this name.
     tls_config: &tls
-      insecure_skip_verify: true
+      ca_file: /run/rumor/ca.crt
+      server_name: daemon.rumor.internal
     http_sd_configs:
       - url: https://rumor:7500/v1/prometheus/members
         authorization: *token

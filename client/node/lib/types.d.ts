@@ -2,11 +2,11 @@
 
 /** All times are milliseconds. */
 export interface Options {
-  /** Default: RUMOR_URL, the host of RUMOR_NODE, or http://127.0.0.1:7500. */
+  /** Default: RUMOR_URL, the host of RUMOR_NODE, or 127.0.0.1:7500. */
   url?: string;
   /** Default: RUMOR_TOKEN_FILE, or the token in the data directory of the daemon. */
   tokenFile?: string;
-  /** The certificates to trust. Default: RUMOR_TLS_CA, or those of Node.js. */
+  /** Verifies the daemon by its host name, instead of with the token file. Default: RUMOR_TLS_CA. */
   caFile?: string;
   /** For a connection, an answer, and the start of a consumer or watch. Default: 10,000. */
   timeout?: number;

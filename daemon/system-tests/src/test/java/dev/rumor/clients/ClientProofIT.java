@@ -81,6 +81,8 @@ class ClientProofIT {
         app.consume();
         assertThat(app.broadcast("/a", Until.HANDLED).hosts()).isOne();
         assertWorks(withToken(admin.token(), "RUMOR_URL", "https://" + HOST + ":" + port));
+        // Python resolves this short form itself, and the daemon would take it for an unknown name.
+        assertWorks(withToken(admin.token(), "RUMOR_URL", "https://127.2:" + port));
         assertWorks(withToken(directory.resolve("n1/local.token")));
         // On loopback, this variable is a setting of the daemon.
         assertWorks(withToken(admin.token(), "RUMOR_TLS_CA", "missing.crt"));

@@ -44,7 +44,7 @@ class ComposeShopIT {
             assertFourWorkersEach(compose.type(shop.get(3)));
 
             String client = "--volume '" + Checkout.ROOT.resolve("client/python") + ":/client:ro,z'";
-            String application = block("rumor authority > ca.crt")
+            String application = block("access grant web")
                     .strip()
                     .replace("rumor-cluster", "${COMPOSE_PROJECT_NAME}")
                     .replaceFirst("web$", "--pull=never");

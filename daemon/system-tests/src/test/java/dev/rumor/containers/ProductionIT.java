@@ -149,7 +149,7 @@ public class ProductionIT {
     private void prometheusScrapesAllDaemons() throws IOException {
         Path files = Files.createDirectory(directory.resolve("prometheus"));
         Files.writeString(files.resolve("alerts.yaml"), Checkout.read("deploy/prometheus/alerts.yaml"));
-        for (String name : List.of("metrics.token", "daemons.crt")) {
+        for (String name : List.of("metrics.token", "ca.crt")) {
             Files.writeString(files.resolve(name), onOps("cat " + name));
         }
         // The default interval is a minute.

@@ -91,6 +91,7 @@ class OpensslIT {
         assertThat(python("data/https.crt")).isEqualTo("200");
         Files.writeString(file("ca.crt"), SecretAuthority.certificates(file("secret")));
         assertThat(python("ca.crt", "rumor")).isEqualTo("200");
+        assertThat(python("ca.crt", "daemon.rumor.internal")).isEqualTo("200");
     }
 
     @ParameterizedTest
@@ -105,6 +106,7 @@ class OpensslIT {
         String create = "openssl " + generate + " > n1.key; " + withExistingKey(createNode);
         shell(createAuthority, create, create.replace("n1", "web").replace("/node/", "/client/"));
         startWithCertificate();
+        assertThat(python("ca.crt")).isEqualTo("200");
         Credentials web = Credentials.certificate(file("web.crt"), file("web.key"), file("ca.crt"));
         Address address = new Address("127.0.0.1", ports.get(0));
         try (RumorClient client = RumorClient.connect(address, new ConnectOptions(Duration.ofMinutes(1), web))) {

@@ -20,16 +20,27 @@ class PrometheusIT {
 
     @Test
     void promtoolAcceptsTheConfiguration(@TempDir Path directory) throws IOException {
-        // promtool checks that the token exists.
+        // promtool checks that these files exist.
         Files.createFile(directory.resolve("metrics.token"));
+        Files.createFile(directory.resolve("ca.crt"));
         Files.writeString(directory.resolve("alerts.yaml"), Checkout.read(ALERTS));
         Path copy = Files.writeString(
                 directory.resolve("prometheus.yaml"),
-                Checkout.read("deploy/prometheus/prometheus.yaml").replace("/run/secrets/rumor/", ""));
+                Checkout.read("deploy/prometheus/prometheus.yaml").replaceAll("/run/(secrets/)?rumor/", ""));
 
         assertThat(ExternalTool.required("promtool")
                         .run("", "check", "config", "--lint=all", "--lint-fatal", copy.toString()))
                 .contains("is valid prometheus config file syntax", "30 rules found");
+    }
+
+    @Test
+    void noShippedFileTurnsTheVerificationOff() {
+        for (String file : List.of(
+                "prometheus/prometheus.yaml",
+                "kubernetes/servicemonitor.yaml",
+                "helm/rumor/templates/servicemonitor.yaml")) {
+            assertThat(Checkout.read("deploy/" + file)).doesNotContainPattern("(?i)insecure_?skip");
+        }
     }
 
     @Test
