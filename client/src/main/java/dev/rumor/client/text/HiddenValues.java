@@ -1,6 +1,5 @@
 package dev.rumor.client.text;
 
-import dev.rumor.client.RumorException;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
@@ -54,9 +53,9 @@ public final class HiddenValues {
         return hides(key) ? details : whole;
     }
 
-    public String message(RumorException failure) {
-        String message = failure.messageHiding(keys);
-        return message.equals(failure.getMessage()) ? message : message.replace(DETAILS, details);
+    /// Chooses the message of a failure, in which the node has marked the place of the hidden details.
+    public String message(String whole, String withoutValues) {
+        return withoutValues.equals(whole) ? whole : withoutValues.replace(DETAILS, details);
     }
 
     /// In all nested objects, replaces the value of a hidden `key` with `value_hidden`.

@@ -72,7 +72,7 @@ public final class CommandLineSetup {
 
     private static int printFailure(Exception failure, Stdio stdio, HiddenValues hidden) throws Exception {
         if (failure instanceof RumorException known) {
-            stdio.printError(hidden.message(known));
+            stdio.printError(hidden.message(known.getMessage(), known.messageHiding(hidden::hides)));
             return ExitCode.of(known).number();
         }
         if (failure instanceof Output.PipeClosedException) {
