@@ -94,6 +94,29 @@ class OpensslIT {
         assertThat(python("ca.crt", "daemon.rumor.internal")).isEqualTo("200");
     }
 
+    @Test
+    void theDocumentedCurlSendsItsTokenOnlyToADaemonOfTheSecret() throws IOException {
+        ExternalTool.required("curl");
+        String recipe = DocumentationPage.read("docs/reference/http.md")
+                .blocks("sh")
+                .map(DocumentationPage.Block::text)
+                .filter(each -> each.contains("web.header"))
+                .findFirst()
+                .orElseThrow()
+                .strip()
+                .replace("10.0.0.2", "127.0.0.1")
+                .replace(":7500", ":" + ports.get(1))
+                .concat(" --fail --noproxy '*'");
+        shell("openssl rand -base64 32 > secret", "openssl rand -base64 32 > other");
+        start(Map.of("secret-file", "secret"));
+        Files.writeString(file("ca.crt"), SecretAuthority.certificates(file("secret")));
+        shell("umask 022", "cp data/local.token web.token", recipe, "test $(stat -c %a web.header) = 600");
+
+        // 60 is the exit code of a failed verification.
+        Files.writeString(file("ca.crt"), SecretAuthority.certificates(file("other")));
+        shell(recipe + " || code=$?", "test $code = 60");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
