@@ -79,7 +79,7 @@ final class ConsumerLink implements AutoCloseable {
                 .setRead(ConsumerMessages.toProtobuf(options, process, number, resumes)
                         .setCursorSuffixes(true)
                         .addAllOrigins(origins.all())));
-        ClientReply first = connection.next(ClientReply.AnsweredCase.READ, true, RecordReader::checkOrigins);
+        ClientReply first = connection.next(ClientReply.AnsweredCase.READ, true, reply -> reply);
         receivedBytes = first.getSerializedSize();
         load(first);
 

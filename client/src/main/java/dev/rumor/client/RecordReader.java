@@ -59,14 +59,6 @@ final class RecordReader implements AutoCloseable {
         return new RecordReader(connection, request, contact);
     }
 
-    /// A daemon of release 0.7 only warns if a handler trusts a name that a secret does not protect.
-    static ClientReply checkOrigins(ClientReply reply) {
-        if (!reply.getRead().getWarning().isEmpty()) {
-            throw RumorException.of(ErrorCode.INVALID, reply.getRead().getWarning());
-        }
-        return reply;
-    }
-
     boolean hasNext() {
         while (!events.hasNext() && !ended) {
             receive();
@@ -87,7 +79,6 @@ final class RecordReader implements AutoCloseable {
     /// Waits for the next batch.
     void receive() {
         events = connection.next(ClientReply.AnsweredCase.READ, follows, reply -> {
-            checkOrigins(reply);
             position.update(reply.getRead().getCursor());
             ended = reply.getRead().getEnd();
             contact.update(

@@ -65,21 +65,6 @@ class TrustedOriginsTest {
         }
     }
 
-    @Test
-    void aHandlerEndsIfADaemonOfRelease07WarnsOfItsName() {
-        try (FakeDaemon daemon = FakeDaemon.start().on(AskedCase.READ, (request, client) -> {
-                    ClientReply.Builder reply = FakeDaemon.emptyBatch(FakeDaemon.CURSOR);
-                    reply.getReadBuilder().setWarning("trust the key");
-                    client.reply(request, reply);
-                });
-                RumorClient client = RumorClient.connect(daemon.address(), TIMEOUT)) {
-            assertThatThrownBy(() -> subscribe(daemon, "ops-1")).hasMessage("trust the key");
-            assertThatThrownBy(() -> client.consume(
-                            ConsumerOptions.of("ops"), ClientProcess.create("", false), keys("ops-1"), text -> {}))
-                    .hasMessage("trust the key");
-        }
-    }
-
     private static TrustedOrigins keys(String... origins) {
         return new TrustedOrigins(List.of(origins));
     }

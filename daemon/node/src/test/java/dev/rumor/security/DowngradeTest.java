@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /// A node without security has the port of a secured one.
@@ -144,6 +145,8 @@ class DowngradeTest extends SecuredNodes {
     }
 
     @Test
+    @DisplayName("Threat model: a local user without credentials cannot make the clients of other users follow"
+            + " another daemon")
     void aReaderWaitsForTheSecuredNode() throws IOException {
         List<String> log = new CopyOnWriteArrayList<>();
         var credentials =
