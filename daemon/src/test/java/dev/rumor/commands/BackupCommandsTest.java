@@ -224,7 +224,8 @@ class BackupCommandsTest {
         run(0, "restore - --prefix a --yes");
         assertThat(run(0, "get a")).isEqualTo("1");
         assertThat(offline(0, "restore - --data-dir DIR/it's --name n2"))
-                .contains("rumor daemon --name n2 --data-dir '" + directory + "/it'\\''s' --cluster restored-");
+                .contains("rumor daemon --name n2 --data-dir '" + directory + "/it'\\''s'")
+                .doesNotContain("--cluster");
         node = nodes.start("n2", Map.of("ephemeral", "false", "data-dir", directory + "/it's"));
         assertThat(run(0, "get a")).isEqualTo("1");
     }

@@ -26,7 +26,7 @@ public interface BackupContent {
     /// @param whileUpValues the number of values that have ended with their members
     /// @param abortedRollouts the ids of the rollouts that were open
     /// @param statements the number of grants and revocations
-    /// @param cluster a new name for the cluster; empty in a dry run
+    /// @param cluster the name of the restore, which is also a valid cluster name; empty in a dry run
     record Restored(
             BackupSummary backup, long whileUpValues, List<String> abortedRollouts, int statements, String cluster) {}
 

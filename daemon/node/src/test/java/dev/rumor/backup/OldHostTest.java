@@ -8,12 +8,20 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.client.Member;
+import dev.rumor.client.ReservedPorts;
+import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.message.Message;
 import dev.rumor.storage.RestoreMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +112,28 @@ class OldHostTest extends BackupNodes {
         assertThat(second.status().health().outOfContact()).isPresent();
 
         awaitRate("100", restored, start("n4", "n4", "seeds", address(second) + "," + address(third) + "," + seed));
+    }
+
+    /// The called node accepts first, so the refusal of the old host comes too late to prevent a choice.
+    @Test
+    void aNewNodeThatAnOldHostCallsStaysFree() throws IOException {
+        loseCluster(2);
+        String called = ReservedPorts.address();
+        String lateSeed = ReservedPorts.address();
+        Rumor restored = start("n1", "restored", "listen", seed);
+        awaitFinding(start("n2", "old2", "seeds", seed + "," + called), CRITICAL);
+        AtomicBoolean wasRefused = new AtomicBoolean();
+        Rumor fresh = nodes.start("n3", Map.of("listen", called, "seeds", lateSeed), new NodeObserver() {
+            @Override
+            public void observe(Event event, List<Effect> effects) {
+                if (event instanceof Event.Received(long _, Message.Refusal _)) {
+                    wasRefused.set(true);
+                }
+            }
+        });
+        await().untilTrue(wasRefused);
+
+        awaitRate("100", restored, fresh, start("n4", "n4", "listen", lateSeed, "seeds", seed));
     }
 
     @Test

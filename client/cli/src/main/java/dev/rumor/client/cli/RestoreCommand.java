@@ -30,8 +30,7 @@ public final class RestoreCommand extends ClientCommand {
         "",
         "With --data-dir, the command needs no daemon, and creates the data directory of the first node of a new "
                 + "cluster, with the keys, their history and the rollouts. The other nodes start empty, and copy the "
-                + "keys. Open rollouts are aborted. The printed start command has a new cluster name, which keeps old "
-                + "hosts out.",
+                + "keys. Open rollouts are aborted. The restored cluster refuses old hosts.",
         "",
         "With --prefix, it prints the differences, asks for confirmation, and writes the values of the backup like "
                 + "'rumor import'. Keys that the backup lacks remain, unless you add --prune.",
@@ -180,9 +179,9 @@ public final class RestoreCommand extends ClientCommand {
             stdio.printError((dryRun ? "would abort" : "aborted") + " the open rollout " + id);
         }
         if (!dryRun) {
-            stdio.printError("start this node first: rumor daemon --name " + chosen + " --data-dir "
-                    + TerminalText.shellWord(path.toString()) + " --cluster " + restored.cluster());
-            stdio.printError("start the others with empty directories, the same --cluster, and this node in --seeds");
+            stdio.printError("start this node first, with your usual settings: rumor daemon --name " + chosen
+                    + " --data-dir " + TerminalText.shellWord(path.toString()));
+            stdio.printError("start the others with empty directories, and this node in --seeds");
         }
     }
 }

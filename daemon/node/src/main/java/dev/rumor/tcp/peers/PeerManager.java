@@ -19,6 +19,7 @@ import dev.rumor.tcp.channel.AuthenticationHandler;
 import dev.rumor.tcp.channel.Channels;
 import dev.rumor.tcp.channel.HandshakeThread;
 import dev.rumor.wire.peers.HandshakeFields;
+import dev.rumor.wire.peers.Lineage;
 import dev.rumor.wire.peers.PeerCodec;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -30,6 +31,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -363,10 +365,13 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         close(connection, why);
     }
 
+    /// A new node that an old host calls would choose it before the old host can refuse, unless that seems empty.
     public HandshakeFields handshakeFields(PeerConnection connection) {
+        Optional<Lineage> own = host.knownMembers().map(host.lineage()::current);
         return new HandshakeFields(
                 connection.expected,
-                host.knownMembers().map(host.lineage()::current).orElse(null));
+                own.map(each -> host.lineage().isReplaced() ? each.asEmpty() : each)
+                        .orElse(null));
     }
 
     /// Applies the [RestoreCheck] to a message of the handshake. Returns false if it has closed the connection.
@@ -408,7 +413,7 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
             }
         } else if (connection.lineage.isFree()
                 && own.isReplaced()
-                && !check.own().isFree()) {
+                && !check.isKnown().test(peer)) {
             refuseLineage(
                     connection,
                     "'" + options.name()

@@ -13,4 +13,8 @@ public record Lineage(
 
     /// Stands for a peer that states none.
     public static final Lineage ORIGINAL = new Lineage(0, null, false, false, "");
+
+    public Lineage asEmpty() {
+        return new Lineage(restoredMillis, founder, isFree, true, mergedRestore);
+    }
 }
