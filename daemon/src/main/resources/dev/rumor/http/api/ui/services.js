@@ -42,7 +42,7 @@ export function Services() {
   const { services, failing, isolated, truncated } = result.data ?? {};
   return html`
     ${isolated && html`<p class="notice warm stale">This node is isolated, so the health can be outdated.</p>`}
-    ${truncated && html`<p class="notice warm">This page lists only 500 services and 500 failing checks.</p>`}
+    ${truncated && html`<p class="notice warm">This page lists only 500 services, among them the failing ones, and 500 failing checks.</p>`}
     <${Card} id="services" title="Services">
       <${Pending} of=${result} />
       ${services && html`
