@@ -59,7 +59,8 @@ public final class MajorityContact {
     /// member with a record can vanish.
     private void catchUp(long since, Map<Origin, Long> goal) {
         if (since == changedNanos) {
-            isCurrent = goal.keySet().stream().allMatch(origin -> applied.applyAsLong(origin) >= goal.get(origin));
+            isCurrent =
+                    goal.entrySet().stream().allMatch(each -> applied.applyAsLong(each.getKey()) >= each.getValue());
             if (!isCurrent) {
                 Map<Origin, Long> next = known.get();
                 afterRound.execute(() -> catchUp(since, next));
