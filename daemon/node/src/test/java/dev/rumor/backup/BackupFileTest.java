@@ -81,6 +81,10 @@ class BackupFileTest {
     }
 
     private static Write write(String key, long number, OldValue value, Revision.Past past) {
+        return write(key, number, value, past, false);
+    }
+
+    private static Write write(String key, long number, OldValue value, Revision.Past past, boolean isRevert) {
         boolean flag = number == 4;
         return new Write(
                 key,
@@ -98,7 +102,7 @@ class BackupFileTest {
                         flag,
                         false,
                         false,
-                        false));
+                        isRevert));
     }
 
     private static final List<Write> WRITES = List.of(
@@ -184,6 +188,22 @@ class BackupFileTest {
         assertThat(sample(file -> {}).end()).contains(summary);
         assertThat(summary.sha256())
                 .isEqualTo(HexFormat.of().formatHex(Sha256.newDigest().digest(golden)));
+    }
+
+    @Test
+    void aWriteKeepsTheMarkOfARevert() throws IOException {
+        Write revert = write("b", 8, OldValue.None.DELETED, Revision.Past.REPLACED, true);
+        List<Write> read = new ArrayList<>();
+
+        file(sample(file -> file.addWrite(BackupFormat.encode(revert, true))).data())
+                .read(new BackupFile.Visitor() {
+                    @Override
+                    public void write(Write write) {
+                        read.add(write);
+                    }
+                });
+
+        assertThat(read).map(each -> each.revision().isRevert()).containsExactly(false, false, false, true);
     }
 
     @Test

@@ -24,9 +24,11 @@ import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -157,6 +159,38 @@ class TemporaryConsumersTest {
 
         assertThat(states(node, id)).containsExactly(State.REMOVED);
         assertThat(states(node, send(node, "cache.pages", "later"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"empty", "truncated", "changed"})
+    void aDamagedFileOfEndedConsumersStopsNoNodeAndIsReplaced(String damage) throws IOException {
+        Rumor node = nodes.startDurable("n1", directory);
+        failAndRemove(node);
+        node.close();
+        Path file = directory.resolve("n1/consumers/ended");
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        int length = switch (damage) {
+            case "empty" -> 0;
+            case "truncated" -> bytes.length / 2;
+            default -> bytes.length;
+        };
+        Files.write(file, Arrays.copyOf(bytes, length));
+
+        node = nodes.startDurable("n1", directory);
+        RecordId id = failAndRemove(node);
+        node.close();
+
+        assertThat(states(nodes.startDurable("n1", directory), id)).containsExactly(State.FAILED);
+    }
+
+    private RecordId failAndRemove(Rumor node) {
+        RecordConsumer consumer = work(node, ConsumerOptions.of("index", "cache.*"));
+        RecordId id = send(node, "cache.pages", "/prices");
+        handle(consumer, Outcome.failed("broken"));
+        consumer.close();
+        node.removeConsumer("index", "").join();
+        return id;
     }
 
     @Test

@@ -132,6 +132,20 @@ public final class StatusCommand extends ClientCommand {
             stdio.out().flush();
             unknown.ifPresent(reason -> stdio.printError("the results of consumers are unknown: " + reason));
         }
+        if (handling.filter(Handling::isHandled).isPresent()) {
+            nameAbsentHosts(client);
+        }
+    }
+
+    /// Only its own host remembers the failure of a consumer that has ended.
+    private void nameAbsentHosts(RumorClient client) {
+        stdio.out().flush();
+        List<String> absent =
+                client.status().health().absentFor().keySet().stream().sorted().toList();
+        if (!absent.isEmpty()) {
+            stdio.printError(
+                    "a consumer may have failed and ended on an absent host: " + ShortList.first(MAX_NAMED, absent));
+        }
     }
 
     /// Empty if the record has no consumers.

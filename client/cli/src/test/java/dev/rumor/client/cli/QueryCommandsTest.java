@@ -329,6 +329,32 @@ class QueryCommandsTest {
     }
 
     @Test
+    void statusNamesTheAbsentMembersBesideAHandledRecord() {
+        HandlingReply.Builder handled = HandlingReply.newBuilder();
+        handled.addResultsBuilder().setHost("n1").setName("cache").setState("handled");
+        StatusReply.Builder status = status();
+        daemon.on(
+                        HANDLING,
+                        (request, connection) -> connection.reply(
+                                request, ClientReply.newBuilder().setHandling(handled)))
+                .on(
+                        STATUS,
+                        (request, connection) -> connection.reply(
+                                request, ClientReply.newBuilder().setStatus(status)))
+                .on(
+                        RECEIPTS,
+                        (request, connection) -> connection.reply(
+                                request, ClientReply.newBuilder().setReceipts(receipts(3, 3))));
+        assertThat(Cli.run(daemon, "", "status", id(1)).err()).isEmpty();
+
+        status.getHealthBuilder().putAbsentForMs("n3", 1).putAbsentForMs("n2", 1);
+        Result result = Cli.run(daemon, "", "status", id(1));
+        assertThat(result.out()).endsWith("handled on 1 of 1 hosts\n");
+        assertThat(result.err()).isEqualTo("rumor: a consumer may have failed and ended on an absent host: n2, n3\n");
+        assertThat(Cli.run(daemon, "", "status", "--json", id(1)).err()).isEqualTo(result.err());
+    }
+
+    @Test
     void tailWaitsWithOneMessageUntilItsNodeIsReady() {
         ClientReply.Builder notReady = FakeDaemon.failure("the node is new", 0);
         notReady.getFailureBuilder().setError("not_ready");

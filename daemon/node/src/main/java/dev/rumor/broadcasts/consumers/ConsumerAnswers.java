@@ -51,7 +51,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         void release() {
             timer.cancel(false);
             if (held.remove(this)) {
-                send(subject, reply);
+                send(subject, Map.of(), reply);
             }
         }
     }
@@ -72,8 +72,11 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
 
     void answerInquiry(byte[] question, Consumer<byte[]> reply) {
         ConsumerCodec.decodeInquiry(question).filter(this::isAsked).ifPresent(inquiry -> {
-            if (inquiry.holdMillis() <= 0 || held.size() >= MAX_HELD || isSettled(inquiry.subject())) {
-                send(inquiry.subject(), reply);
+            if (inquiry.holdMillis() <= 0) {
+                // A wait needs no ended consumers, and only its last question comes here.
+                send(inquiry.subject(), local.ended.results(inquiry.subject()), reply);
+            } else if (held.size() >= MAX_HELD || isSettled(inquiry.subject())) {
+                send(inquiry.subject(), Map.of(), reply);
             } else {
                 held.add(new Held(inquiry, reply));
             }
@@ -105,9 +108,8 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     }
 
     /// Two copies of a data directory can give one id to different records, so this node compares its record first.
-    private void send(Subject subject, Consumer<byte[]> reply) {
+    private void send(Subject subject, Map<String, Result> ended, Consumer<byte[]> reply) {
         List<Result> results = results(subject).toList();
-        Map<String, Result> ended = local.ended.results(subject);
         if (results.stream().noneMatch(each -> each.state() == State.HANDLED && !each.beganLater())) {
             reply.accept(ConsumerCodec.encodeResults(results, ended, entriesHash.getAsLong()));
             return;

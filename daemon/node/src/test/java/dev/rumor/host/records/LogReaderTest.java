@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.api.Session.RecordPage;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadEvent;
+import dev.rumor.host.Callback;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -286,6 +289,46 @@ class LogReaderTest {
         skip("n1", 5);
         append("n1", 30);
         assertThat(readIds("start")).containsExactly("n1/1", "n1/2..5", "n1/6");
+    }
+
+    private CompletableFuture<RecordPage> latest() {
+        CompletableFuture<RecordPage> page = new CompletableFuture<>();
+        new LatestRecords(subscriptions, _ -> true, Callback.of(page::complete, page::completeExceptionally))
+                .read(Optional.empty());
+        loop.runPendingTasks();
+        assertThat(page).isDone();
+        return page;
+    }
+
+    private List<Long> latestNumbers() {
+        return latest().join().records().stream()
+                .map(each -> each.id().number())
+                .toList();
+    }
+
+    @Test
+    void theLatestRecordsContinueBeforeAGapAndAdmitIt() {
+        append("n1", 10);
+        skip("n1", 5);
+        append("n1", 30, 40);
+        skip("n1", 9);
+        assertThat(latestNumbers()).containsExactly(7L, 6L, 1L);
+        assertThat(latest().join().hasGaps()).isTrue();
+        assertThat(latest().join().next()).isEmpty();
+    }
+
+    @Test
+    void theLatestRecordsFailAtADamagedOneUntilItIsKnownToBeLost() {
+        append("n1", 10);
+        Gap unreadable = new Gap(end(origin("n1")), new Position(2, 20));
+        store.skip(origin("n1"), unreadable);
+        deliver(origin("n1"), unreadable.upTo());
+        append("n1", 30);
+        assertThatThrownBy(this::latestNumbers).hasMessageContaining("is damaged");
+
+        subscriptions.logs().skipped(new Effect.Skip(origin("n1"), unreadable));
+        assertThat(latestNumbers()).containsExactly(3L, 1L);
+        assertThat(latest().join().hasGaps()).isTrue();
     }
 
     @Test
