@@ -30,7 +30,9 @@
 - { getPrefixHistory: { prefix: h/, limit: 1 }, has: '"next"' }
 - { revertKey: { key: h/a }, has: '"action":"add"' }
 - { revertPrefix: { prefix: h/, to: 0s, dry_run: true }, has: '"plan"' }
-- { purgeKeyHistory: { key: h/a }, has: remains_in }
+- { purgeKeyHistory: { key: h/a, delete_broadcasts: true }, status: 412, has: delete the key first }
+- { deleteKey: { key: h/a } }
+- { purgeKeyHistory: { key: h/a, delete_broadcasts: true }, has: remains_in }
 
 # Records and consumers
 - { broadcast: { topic: a/ü, body: !!binary /wCA }, status: 201, has: '"id":"(?<origin>[^/]+)/(?<number>\w+)' }

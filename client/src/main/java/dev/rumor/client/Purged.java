@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.WrappedResult;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -9,8 +10,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Purged extends WrappedResult<Contents.OfPurged> {
 
-    /// The log of the node has retained broadcasts before the values, and the request did not allow their deletion.
-    public static final String RECORD_LOG = "record log";
+    /// Replaces [Wait#local] in a purge, which concerns the files of all members.
+    public static final Wait DEFAULT_WAIT = Wait.all(Duration.ofMinutes(5));
 
     Purged(Contents.OfPurged content) {
         super(content);
@@ -20,8 +21,7 @@ public final class Purged extends WrappedResult<Contents.OfPurged> {
         return content.acknowledgement();
     }
 
-    /// The places in which the values remain: [#RECORD_LOG], or `rollout ID` for a rollout that has not ended. Empty if
-    /// the values leave all files.
+    /// `member NAME` for each member that has not confirmed the purge. Empty unless the wait was for fewer than all.
     public List<String> remainsIn() {
         return content.remainsIn();
     }

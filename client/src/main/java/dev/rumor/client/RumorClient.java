@@ -803,21 +803,22 @@ public final class RumorClient implements AutoCloseable {
         return HistoryMessages.fromProtobuf(reply.getRevert(), wait);
     }
 
-    /// Removes all values of a key except the current one from all members. Needs the right `admin`.
+    /// Erases all values of a key except the current one, and returns when no file of any member has them. Needs the
+    /// right `admin`. With [ErrorCode#OUTCOME_UNKNOWN], values may remain; a repeated call is safe.
     public Acknowledgement purgeHistory(String key) {
-        return purgeHistory(key, Wait.local(), false).acknowledgement();
+        return purgeHistory(key, Purged.DEFAULT_WAIT, false).acknowledgement();
     }
 
-    /// Like [#purgeHistory(String)], but waits until other members have stored the request, and returns where the
-    /// values remain.
-    ///
-    /// @param deleteBroadcasts whether the members may delete retained broadcasts that precede the values
+    /// @param wait the members that must have erased the values; [Wait#local] means [Purged#DEFAULT_WAIT]
+    /// @param deleteBroadcasts whether the members may delete broadcasts that precede the values. If they have to,
+    ///     and may not, the purge fails with [ErrorCode#CONDITION_FAILED] and changes nothing
     public Purged purgeHistory(String key, Wait wait, boolean deleteBroadcasts) {
         Arguments.required(key, "key");
         Arguments.required(wait, "wait");
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setPurge(HistoryMessages.purgeRequest(key, "", wait).setDeleteBroadcasts(deleteBroadcasts));
-        WriteReply reply = request(request, wait.within(), AnsweredCase.WRITE).getWrite();
+        Duration within = (wait.isLocal() ? Purged.DEFAULT_WAIT : wait).within();
+        WriteReply reply = request(request, within, AnsweredCase.WRITE).getWrite();
         return new Contents.OfPurged(
                         RecordMessages.fromProtobuf(reply.getWritten(), wait),
                         reply.getErasure().getRemainsInList())

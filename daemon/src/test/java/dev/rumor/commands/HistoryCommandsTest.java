@@ -199,10 +199,12 @@ class HistoryCommandsTest {
     @Test
     void aPurgeNeedsConfirmationAndMovesTheBeginning() {
         Instant time = mark("p/a");
+        assertThat(run(6, "history p/a --purge --yes")).contains("replace or delete the key first");
         run(0, "set p/a new");
         assertThat(run(2, "history p/a --purge")).contains("--yes");
         assertThat(run(0, "history p/a")).contains("  old\n").doesNotContain("begins");
-        run(0, "history p/a --purge --yes --wait all --within 2m");
+        assertThat(run(0, "history p/a --purge --yes --wait all --within 2m"))
+                .contains("erased the earlier values on all members; the current value of 2");
         assertThat(run(0, "history p/a")).contains("  new\n", "begins at").doesNotContain("  old\n");
         assertThat(run(0, "history p/a --json")).contains("\n{\"begins\":");
         assertThat(run(1, "revert --prefix p/ --to " + time)).contains("p/a");
@@ -218,6 +220,8 @@ class HistoryCommandsTest {
         "2, history a --purge --yes --since 1h, --purge excludes",
         "5, history mistyped --since 1h, no history",
         "2, history --prefix a --purge --yes, --purge excludes",
+        "2, history a --within 1m, need --purge",
+        "2, history a --purge --yes --wait handled, --wait:",
         "5, history mistyped --purge --yes, nothing was purged",
         "5, history folder/, use --prefix",
         "2, revert --prefix a, --prefix and --to",

@@ -292,6 +292,16 @@ class KeysAndEventsIT {
     }
 
     @Test
+    void aValueThatTheLogCannotHoldIsRefused() throws IOException {
+        try (ConsulPort small =
+                ConsulPort.start("small", Map.of("retain-bytes", "64KiB")).ready()) {
+            assertThat(small.expect(413, "PUT kv/large " + "x".repeat(140_000)).body())
+                    .contains("--retain-hard");
+            small.expect(404, "GET kv/large");
+        }
+    }
+
+    @Test
     void foreignWebPagesAreRefused() throws IOException {
         first.expect(403, "PUT kv/page 1", "Origin", "https://example.org");
         first.expect(403, txn("set page"), "Sec-Fetch-Site", "cross-site");

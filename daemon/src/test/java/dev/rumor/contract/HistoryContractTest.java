@@ -140,7 +140,9 @@ class HistoryContractTest {
     void aKeyCanBeRevertedUntilItsHistoryIsPurged(Kind kind) {
         HistoryFrontEnd history = open(kind, "ops");
         String key = "key/" + kind;
+        assertFails(ErrorCode.NOT_KNOWN, () -> history.purge(key));
         set(history, key, "1");
+        assertFails(ErrorCode.CONDITION_FAILED, () -> history.purge(key));
         Revert toFirst = Revert.ofKey(key, node.rumor().get(key).orElseThrow().id());
         set(history, key, "2");
         history.write(KeyChange.delete(key), "");

@@ -22,6 +22,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class KeyResults {
 
+    /// In the record log, a write needs at most this much more than its value: for its key, its author, its message
+    /// and the earlier writers.
+    public static final int MAX_WRITE_OVERHEAD_BYTES = 8 << 10;
+
     private KeyResults() {}
 
     public static KeyUsage.Command command(

@@ -35,9 +35,10 @@ public interface History {
         return revert(revert, note, wait, step -> {});
     }
 
-    /// Removes all values of a key except the current one from all members. Needs the right `admin`. When the
-    /// future completes, the store of this node lacks the values. Its log follows.
+    /// Erases all values of a key except the current one. Needs the right `admin`. Fails with `CONDITION_FAILED` or
+    /// `NOT_KNOWN` before any change, and with `OUTCOME_UNKNOWN` if too few members confirm the erasure.
     ///
+    /// @param wait the members that must have erased the values; [Wait#local] means [Purged#DEFAULT_WAIT]
     /// @param deleteBroadcasts whether the members may delete retained broadcasts that precede the values
     CompletableFuture<Purged> purge(String key, boolean deleteBroadcasts, WriteNote note, Wait wait);
 }

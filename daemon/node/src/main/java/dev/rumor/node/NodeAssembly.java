@@ -1,5 +1,6 @@
 package dev.rumor.node;
 
+import dev.rumor.keys.replica.PurgeSteps;
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.broadcasts.consumers.ConsumersFeature;
@@ -84,7 +85,7 @@ final class NodeAssembly {
         Event.Started started = host.open();
         MemberQueries queries = newQueries();
         LocalRollouts rollouts = new LocalRollouts(name, options.tcp().cluster(), host.loop(), log);
-        KeysFeature keysFeature = newKeys(started, rollouts);
+        KeysFeature keysFeature = newKeys(started, rollouts, queries);
         KeyValues keys = keysFeature.keys();
         ServiceEngine services = newServices(keys);
         Optional<AccessFeature> accessFeature = newAccess(queries, keys);
@@ -134,6 +135,7 @@ final class NodeAssembly {
                 jobs,
                 restarts,
                 doctor,
+                queries,
                 access,
                 security,
                 options.maxPayload(),
@@ -152,11 +154,12 @@ final class NodeAssembly {
         return new MemberQueries(new LoopQueryHost(host.node(), host::send, host.loop(), signatures));
     }
 
-    private KeysFeature newKeys(Event.Started started, LocalRollouts rollouts) throws IOException {
+    private KeysFeature newKeys(Event.Started started, LocalRollouts rollouts, MemberQueries queries) throws IOException {
         var toHost = new KeysFeature.ToHost(host, rollouts, security != null);
         KeyValues keys = new KeyValues(
                 options.keys(), started, host.store(), host.subscriptions(), host.requests(), host.loop(), toHost);
         cleanup.add(keys::awaitEnd);
+        PurgeSteps.serve(queries, keys, options.keys().history().directory(), host.loop());
         OwnLineage lineage = new OwnLineage(options.keys().history().directory(), options.mergedRestore(), keys, log);
         return new KeysFeature(host, keys, lineage);
     }

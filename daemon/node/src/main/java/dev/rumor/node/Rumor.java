@@ -421,17 +421,17 @@ public final class Rumor implements AutoCloseable {
         return forApplication(session.history().revert(revert, note(message), requireNonNull(wait, "wait")));
     }
 
-    /// Removes the earlier values of a key from all members. They remain in a record log that has earlier broadcasts.
+    /// Erases all values of a key except the current one, and completes when no file of any member has them. With
+    /// `OUTCOME_UNKNOWN`, values may remain; a repeated call is safe.
     public CompletableFuture<Acknowledgement> purgeHistory(String key) {
         return purgeHistory(key, false).thenApply(Purged::acknowledgement);
     }
 
-    /// Like [#purgeHistory(String)], and returns where the values remain.
-    ///
-    /// @param deleteBroadcasts whether the members may delete retained broadcasts that precede the values
+    /// @param deleteBroadcasts whether the members may delete broadcasts that precede the values. If they have to,
+    ///     and may not, the purge fails with `CONDITION_FAILED` and changes nothing
     public CompletableFuture<Purged> purgeHistory(String key, boolean deleteBroadcasts) {
         return forApplication(
-                session.history().purge(requireNonNull(key, "key"), deleteBroadcasts, note(""), Wait.local()));
+                session.history().purge(requireNonNull(key, "key"), deleteBroadcasts, note(""), Purged.DEFAULT_WAIT));
     }
 
     // --- rollouts

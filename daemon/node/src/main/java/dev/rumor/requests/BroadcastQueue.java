@@ -43,12 +43,15 @@ final class BroadcastQueue {
 
     /// @param record an encoded record
     CompletableFuture<RecordId> add(byte[] record) {
+        Checks.fitsIntoLog(requests, 1, record.length);
         window.acquire(WriteWindow.OVERHEAD_BYTES + Run.RECORD_OVERHEAD_BYTES + record.length);
         return addToBatch(record);
     }
 
     private synchronized CompletableFuture<RecordId> addToBatch(byte[] record) {
-        if (open != null && open.bytes + record.length <= MAX_BATCH_BYTES) {
+        // The log refuses a batch as a whole, although it could hold each record.
+        long limit = Math.min(MAX_BATCH_BYTES, requests.maxBroadcastBytes() / 4);
+        if (open != null && open.bytes + record.length <= limit) {
             return open.add(record);
         }
         endBatch();

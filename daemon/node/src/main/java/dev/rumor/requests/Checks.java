@@ -2,6 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.host.records.RequestHandler;
 import dev.rumor.state.entry.Change;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.records.RecordCodec;
@@ -47,6 +48,14 @@ final class Checks {
     static byte[] encode(String topic, byte[] payload, int maxPayload) {
         payload(payload.length, maxPayload, 0);
         return parse(() -> RecordCodec.encode(topic, payload));
+    }
+
+    /// An embedded node reports a broadcast that is too large at once, so it cannot leave this to the event loop.
+    static void fitsIntoLog(RequestHandler handler, int records, long bytes) {
+        NodeException excess = handler.findExcess(records, bytes, true);
+        if (excess != null) {
+            throw excess;
+        }
     }
 
     static <T> T parse(Parser<T> parser) {

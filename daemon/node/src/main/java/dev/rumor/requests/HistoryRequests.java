@@ -88,7 +88,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     /// @param next runs on the event loop
     private void prepare(
             Revert revert, Consumer<RevertProgress> steps, Answer<?> answer, Consumer<RevertPlanner.Planned> next) {
-        int maxPayload = keys.parts().maxPayload();
+        int maxPayload = Math.clamp(keys.parts().maxLogBytes() - KeyResults.MAX_WRITE_OVERHEAD_BYTES, 0, keys.parts().maxPayload());
         CompletableFuture<RevertPlanner.Planned> query = query(
                 revert.key(),
                 revert.isPrefix(),
@@ -229,36 +229,20 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             Checks.key(key, 0);
             Checks.allow(rights().denial(Rights.Action.ADMIN, ""));
             Authorship by = keys.authorship(note);
-            Runnable write = () -> answer.onCancel(keys.parts()
-                    .keys()
-                    .purge(key, deleteBroadcasts, by, wait, answer.then(stored -> confirm(key, stored, answer))));
-            keys.onLoopWhenReadable(answer, () -> keys.whenWritable(answer, write));
-        });
-    }
-
-    private void confirm(String key, Acknowledgement stored, Answer<Purged> answer) {
-        if (keys.parts().keys().rollouts().hasPurgedPlan(key)) { // a member is about to delete it
-            Executor later = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
-            later.execute(() -> answer.runOnLoop(() -> confirm(key, stored, answer)));
-            return;
-        }
-        List<String> places = new ArrayList<>();
-        keys.parts().keys().rollouts().list().stream()
-                .filter(rollout -> !rollout.phase().hasEnded()
-                        && rollout.values().stream().anyMatch(each -> each.key().equals(key)))
-                .forEach(rollout -> places.add("rollout " + rollout.id()));
-        keys.parts().keys().erase(key).whenComplete((remains, failure) -> {
-            if (failure != null) {
-                answer.failed(partial("the purge is stored, but this node may still have the values", failure));
-            } else {
-                answer.succeeded(new Contents.OfPurged(
-                                stored,
-                                Stream.concat(
-                                                places.stream(),
-                                                Stream.of(Purged.RECORD_LOG).filter(any -> remains))
-                                        .toList())
-                        .result());
-            }
+            PurgeRequest purge = new PurgeRequest(keys, key, wait);
+            Answer<Acknowledgement> stored = new Answer<>(keys.parts().node());
+            Answer<Purged> erased = new Answer<>(keys.parts().node());
+            answer.whenComplete((_, _) -> List.of(stored, erased).forEach(each -> each.cancel(false)));
+            keys.onLoopWhenReadable(stored, () -> purge.store(deleteBroadcasts, by, stored));
+            answer.after(stored, record -> erased.runOnLoop(() -> purge.confirm(record, erased)));
+            erased.whenComplete((result, failure) -> {
+                if (failure == null) {
+                    answer.succeeded(result);
+                } else {
+                    answer.failed(NodeException.of(failure).extended(ErrorCode.OUTCOME_UNKNOWN,
+                            "the purge has begun, but values may remain: ", "; to confirm it later, repeat it"));
+                }
+            });
         });
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.requests;
 
+import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.api.Authenticator;
 import dev.rumor.api.EmbeddedSession;
@@ -45,6 +46,7 @@ public record NodeRequests(
         JobsFeature jobs,
         RestartsFeature restarts,
         Doctor doctor,
+        MemberQueries queries,
         Optional<ClusterAccess> access,
         @Nullable NodeSecurity security,
         int maxPayload,

@@ -56,13 +56,11 @@ record RecordRequests(NodeRequests parts, Principal client) {
             }
             bytes += each.topic().getBytes(StandardCharsets.UTF_8).length + each.payload().length;
         }
-        // The log would delete a batch that exceeds its limit before a reader gets it.
-        long limit = Math.min(ClientCodec.MAX_BROADCAST_BYTES, parts.maxLogBytes());
-        if (batch.size() > 1 && bytes > limit) {
+        if (batch.size() > 1 && bytes > ClientCodec.MAX_BROADCAST_BYTES) {
             throw new NodeException(
                     ErrorCode.TOO_LARGE,
-                    "the topics and payloads of the batch have " + bytes + " bytes, and the limit is " + limit
-                            + (limit == parts.maxLogBytes() ? " (--retain-hard)" : ""));
+                    "the topics and payloads of the batch have " + bytes + " bytes, and the limit is "
+                            + ClientCodec.MAX_BROADCAST_BYTES);
         }
         return new Run.Draft(encoded);
     }
@@ -79,6 +77,7 @@ record RecordRequests(NodeRequests parts, Principal client) {
     }
 
     private void submit(Run.Draft draft, Wait wait, @Nullable Future<?> previous, Answer<Acknowledgement> answer) {
+        Checks.fitsIntoLog(parts.handler(), draft.count(), draft.size());
         answer.runOnLoop(() -> answer.onCancel(parts.handler().broadcast(draft, wait, previous, answer)::cancel));
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.storage;
 
+import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,15 @@ public final class NewIdentity {
     private static final Pattern CREDENTIALS = Pattern.compile("(https\\.key|identity\\.key|local\\.token)(\\.new)?");
 
     private NewIdentity() {}
+
+    /// Whether the directory has a subdirectory from [#create].
+    public static boolean hasFormerData(Path directory) {
+        try {
+            return Disk.of(directory).fileNames().stream().anyMatch(name -> name.startsWith("former-"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /// After a crash, the directory is refused until this method has run again.
     ///

@@ -55,6 +55,13 @@ class BackupSourceTest extends BackupNodes {
                 .forEach(k -> node.set("large" + k, new byte[600_000]).join());
     }
 
+    /// A purge waits for a commit.
+    private static void commit(Rumor node) {
+        set(node, "other", "1");
+        node.delete("other").join();
+        node.purgeHistory("other").join();
+    }
+
     @Test
     void neitherTheKeysNorTheHistoryHaveALaterWrite() throws IOException {
         Rumor node = start("n1", "old");
@@ -65,7 +72,7 @@ class BackupSourceTest extends BackupNodes {
             set(node, "z/changed", "later");
             set(node, "z/new", "later");
             node.delete("z/deleted").join();
-            node.purgeHistory("other").join(); // commits
+            commit(node);
         });
         assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("later", "z/new");
 
@@ -160,7 +167,7 @@ class BackupSourceTest extends BackupNodes {
         try (BackupStream oldest = session(node, "admin").backup();
                 BackupStream newer = session(node, "admin").backup()) {
             oldest.next().join();
-            node.purgeHistory("other").join(); // waits for a commit
+            commit(node);
             setLarge(node, 3);
             oldest.next().join(); // one old copy of the map fits
             newer.next().join();

@@ -32,6 +32,7 @@ class AbsentOldMemberTest {
 
             node.write(List.of(KeyChange.set("k", new byte[1])), "a message", Wait.local())
                     .join();
+            node.set("k", new byte[2]).join();
             node.set("large", new byte[8 << 20]).join();
             node.register(ServiceDefinition.of("web", 80).withTags(List.of("t".repeat(3_000))))
                     .join();
@@ -41,10 +42,10 @@ class AbsentOldMemberTest {
                             .api()
                             .openEmbedded()
                             .history()
-                            .purge("k", true, WriteNote.NONE, Wait.local())
+                            .purge("k", true, WriteNote.NONE, Wait.members(1, TestTimeout.LIMIT))
                             .join()
                             .remainsIn())
-                    .isEmpty();
+                    .containsExactly("member " + FullStop.ABSENT);
             assertThat(node.usage("k", false).join().hosts())
                     .extracting(KeyUsage.Host::name, KeyUsage.Host::state)
                     .containsExactly(

@@ -135,14 +135,4 @@ final class SlowStore implements Store {
     public void close() {
         memory.close();
     }
-
-    @Override
-    public void scan(ObjLongConsumer<Run> visitor, Consumer<Boolean> done) {
-        memory.scan(visitor, done);
-    }
-
-    @Override
-    public Optional<List<Effect.Removable>> expireParts(long upTo) {
-        return memory.expireParts(upTo);
-    }
 }

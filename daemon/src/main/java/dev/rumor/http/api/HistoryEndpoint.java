@@ -1,5 +1,7 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.text.Quantity;
+import dev.rumor.client.Purged;
 import dev.rumor.api.History;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.HistoryPage;
@@ -141,7 +143,9 @@ final class HistoryEndpoint {
 
     private ApiResponse purge(ApiRequest request) {
         KeyEndpoint.checkWritable(isReadOnly);
-        Wait wait = BroadcastEndpoint.parseWait(request);
+        Wait wait = HttpError.parse(() -> Wait.parse(
+                request.parameter("wait").filter(text -> !text.equals("local")).orElse("all"),
+                request.parameter("within").map(Quantity::parseTimeout).orElse(Purged.DEFAULT_WAIT.within())));
         return ApiResponse.after(
                 sessions.of(request)
                         .history()
@@ -150,7 +154,6 @@ final class HistoryEndpoint {
                                 KeyEndpoint.flag(request, "delete_broadcasts"),
                                 KeyEndpoint.note(request),
                                 wait),
-                result ->
-                        WaitResponse.of(JsonFormat.purged(result, !wait.isLocal()), result.acknowledgement()::orThrow));
+                result -> ApiResponse.json(JsonFormat.purged(result)));
     }
 }

@@ -132,8 +132,8 @@ paths:
         and the error names its index. The first record has index 0.
 
         The body has at most 4 MiB, or one and a half times `limits.max_payload` if that is more. Each payload has at
-        most `limits.max_payload` bytes. The topics and payloads of several records have at most 8 MiB together,
-        or `--retain-hard` if that is less.
+        most `limits.max_payload` bytes. The topics and payloads of several records have at most 8 MiB together.
+        The batch must not exceed the midpoint of `--retain-bytes` and `--retain-hard`.
       parameters:
         - name: wait
           in: query
@@ -423,34 +423,40 @@ paths:
     delete:
       operationId: purgeKeyHistory
       tags: [keys]
-      summary: Remove the earlier values of a key from the history, the store and the record log of all members.
-      description: Needs the right `admin`. The current value remains.
+      summary: Erase the earlier values of a key from the files of all members.
+      description: |
+        Needs the right `admin`. The current value remains. With 404 and 412, nothing has changed: the key is unknown,
+        has only its current value or an open rollout, or the purge needs `delete_broadcasts`. With 503 and the code
+        `outcome_unknown`, the error names the members that may still have values. A repeated request is safe.
       parameters:
         - { $ref: "#/components/parameters/key" }
         - name: delete_broadcasts
           in: query
-          description: Also delete the retained broadcasts that precede the values in the record log.
+          description: Also delete the broadcasts that precede the values in the record log.
           schema: { type: boolean, default: false }
         - { $ref: "#/components/parameters/message" }
         - { $ref: "#/components/parameters/author" }
-        - { $ref: "#/components/parameters/wait" }
-        - { $ref: "#/components/parameters/within" }
+        - name: wait
+          in: query
+          description: Which members must have erased the values. `local` means `all`.
+          schema: { type: string, pattern: "^(local|majority|all|[0-9]{1,5})$", default: all }
+        - name: within
+          in: query
+          description: How long to wait for the members, 1ms to 24h.
+          schema: { type: string, default: 5m }
       responses:
         "200":
-          description: This node has removed the values from its store, and is removing them from its record log.
+          description: The members have erased the values.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Purged" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
-        "424":
-          description: As 200, but not all requested members have stored the change in time. They receive it later.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/Purged" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/revert:
     post:
@@ -2447,14 +2453,14 @@ components:
       properties:
         id: { $ref: "#/components/schemas/Id" }
         remains_in:
-          description: The places in which the values remain, such as `record log`. Empty if they leave all files.
+          description: The members that have not confirmed the purge, as `member NAME`. Empty with `wait=all`.
           type: array
           items: { type: string }
         reached:
-          description: Whether all requested members have stored the record. Only present with `wait`.
+          description: Always true.
           type: boolean
         missing:
-          description: The active members that are not known to have stored the record.
+          description: Always empty.
           type: array
           items: { $ref: "#/components/schemas/Name" }
         code: { $ref: "#/components/schemas/Acknowledged/properties/code" }

@@ -129,7 +129,7 @@ class HttpBatchesIT {
         assertStatus(
                 post(node, "", "[" + record + "," + record + ",{'payload':'x'}]"),
                 413,
-                "2097153 bytes, and the limit is 2097152 (--retain-hard)");
+                "the limit is 1572864 (halfway between --retain-bytes and --retain-hard)");
     }
 
     @Test

@@ -173,7 +173,10 @@ class OpenApiIT {
         checkChange(node, "POST", "/v1/revert", "?prefix=h/&to=0s&dry_run", 200);
         checkChange(node, "POST", "/v1/revert", "?all&skip_unknown&to=0s&dry_run", 200);
         checkChange(node, "POST", "/v1/revert", "?to=1m", 400);
-        checkChange(node, "DELETE", "/v1/history/{key}", "", 200);
+        checkChange(node, "DELETE", "/v1/history/{key}", "", 412);
+        checkChange(node, "DELETE", "/v1/keys/{key}", "", 200);
+        checkChange(node, "DELETE", "/v1/history/{key}", "?delete_broadcasts&within=2m", 200);
+        checkChange(node, "DELETE", "/v1/history/{key}", "-unknown", 404);
         checkChange(node, "POST", "/v1/revert/{key}", "", 404);
     }
 

@@ -73,7 +73,7 @@ class FullStopUpgradeTest extends SampleCluster {
         succeed(node, "set", "new/limit", "1", "--message=a reason");
         succeed(node, "set", "new/limit", "2");
         succeed(node, "revert", "new/limit");
-        succeed(node, "history", "new/limit", "--purge", "--yes");
+        succeed(node, "history", "new/limit", "--purge", "--yes", "--delete-broadcasts", "--wait=2");
         node.set("large", new byte[8 << 20]).join();
         succeed(node, "delete", "large");
     }

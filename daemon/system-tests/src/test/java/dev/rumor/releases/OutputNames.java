@@ -64,6 +64,7 @@ final class OutputNames {
             all.forEach(each -> each.start(daemons));
             all.forEach(Host::awaitReady);
             await("three active members").until(() -> all.stream().allMatch(each -> activeMembers(each) == all.size()));
+            usePurge();
             useRecords();
             useGaps();
             useKeys();
@@ -162,6 +163,13 @@ final class OutputNames {
         request("GET /v1/keys/KEY", "?history");
     }
 
+    /// Earlier broadcasts would prevent the purge.
+    private void usePurge() {
+        command(n1, "set", "purged", "1");
+        command(n1, "delete", "purged");
+        command(n1, "history --purge", "purged", "--yes");
+    }
+
     private void useHistory() {
         command(n1, "set", "edited", "--file=" + file("binary"), "--ttl=1h");
         command(n1, "delete", "edited");
@@ -172,7 +180,6 @@ final class OutputNames {
         command(n1, "revert --wait=all", "--within=" + TestTimeout.OPTION, "edited");
         command(n1, "history", "edited");
         command(n1, "history --all", "--since=1h");
-        command(n1, "history --purge", "edited", "--yes");
         run("history of a missing key", "history", "missing", "--node=" + n1.address());
     }
 

@@ -3,7 +3,7 @@ package dev.rumor.client.cli;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
-import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
@@ -11,18 +11,18 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Purged;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.json.HistoryJson;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.PastTime;
+import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.io.IOException;
@@ -30,8 +30,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParameterException;
 
 @NullMarked
 final class HistoryCommand extends ClientCommand {
@@ -59,7 +61,8 @@ final class HistoryCommand extends ClientCommand {
     private boolean deleteBroadcasts;
     private boolean yes;
     private boolean json;
-    private final WaitOptions waitOptions = new WaitOptions();
+    private @Nullable String quorum;
+    private @Nullable Duration within;
 
     HistoryCommand(Stdio stdio) {
         super(stdio);
@@ -67,7 +70,7 @@ final class HistoryCommand extends ClientCommand {
 
     @Override
     protected CommandBuilder define() {
-        CommandBuilder command = new CommandBuilder("history", this, DESCRIPTION)
+        return new CommandBuilder("history", this, DESCRIPTION)
                 .option(named("--prefix", "PREFIX", "Print all keys that begin with this text."), text -> prefix = text)
                 .flag("--all", "Print all keys. This is the default with --since or --author.", on -> all = on)
                 .option(
@@ -87,11 +90,20 @@ final class HistoryCommand extends ClientCommand {
                         on -> purge = on)
                 .flag(
                         "--delete-broadcasts",
-                        "With --purge: delete retained broadcasts if the record log cannot lose the values otherwise.",
+                        "With --purge: also delete the broadcasts that precede the values in the record log.",
                         on -> deleteBroadcasts = on)
                 .flag("--yes", "With --purge: do not ask for confirmation.", on -> yes = on)
+                .option(
+                        named(
+                                "--wait",
+                                "MEMBERS",
+                                "With --purge: who must have erased the values: all (default), majority or a number."),
+                        text -> quorum = text)
+                .option(
+                        named("--within", "DURATION", "With --purge: the time limit. Default: 5m."),
+                        Quantity::parseTimeout,
+                        time -> within = time)
                 .parameter(positional(0, "KEY", false, "An existing or deleted key."), text -> key = text);
-        return waitOptions.addTo(command);
     }
 
     private static long parseLimit(String text) {
@@ -103,14 +115,14 @@ final class HistoryCommand extends ClientCommand {
 
     @Override
     public Integer call() throws IOException {
-        Wait wait = waitOptions.toWait(spec);
+        Wait wait = toWait();
         int selections = (key == null ? 0 : 1) + (prefix == null ? 0 : 1) + (all ? 1 : 0);
         require(
                 selections == 1 || selections == 0 && hasFilter(),
                 "history needs either KEY or --prefix, or --all for all keys");
         require(!"".equals(author), "--author must not be empty");
         require(!diff || !json, "--diff and --json cannot be combined");
-        require(purge || !yes && wait.isLocal(), "--yes and --wait need --purge");
+        require(purge || !yes && quorum == null && within == null, "--yes, --wait and --within need --purge");
         require(purge || !deleteBroadcasts, "--delete-broadcasts needs --purge");
         require(
                 !purge || key != null && !diff && limit == Long.MAX_VALUE && !hasFilter(),
@@ -119,9 +131,9 @@ final class HistoryCommand extends ClientCommand {
                 key != null ? HistoryQuery.ofKey(key) : HistoryQuery.ofPrefix(Objects.requireNonNullElse(prefix, ""));
         if (purge && !yes) {
             require(stdio.isInteractive(), "not a terminal; use --yes to confirm");
-            String others = deleteBroadcasts ? ", and the retained broadcasts before them," : "";
-            if (!stdio.confirm("Remove the earlier values of '" + key + "'" + others
-                    + " on all members? This cannot be undone.")) {
+            String others = deleteBroadcasts ? ", and the broadcasts before them," : "";
+            if (!stdio.confirm("Erase the earlier values of '" + key + "'" + others
+                    + " on all members? The current value remains. This cannot be undone.")) {
                 stdio.printError("nothing was purged");
                 return ExitCode.FAILED.number();
             }
@@ -130,6 +142,16 @@ final class HistoryCommand extends ClientCommand {
             return purge ? purge(client, query, wait) : print(client, query);
         } finally {
             stdio.out().flush();
+        }
+    }
+
+    private Wait toWait() {
+        try {
+            return Wait.parse(
+                    quorum == null || quorum.equals("local") ? "all" : quorum,
+                    Objects.requireNonNullElse(within, Purged.DEFAULT_WAIT.within()));
+        } catch (IllegalArgumentException invalid) {
+            throw new ParameterException(spec.commandLine(), "--wait: " + invalid.getMessage());
         }
     }
 
@@ -198,31 +220,30 @@ final class HistoryCommand extends ClientCommand {
         }
     }
 
-    /// After a mistyped key, the user must not believe that a secret is gone.
     private int purge(RumorClient client, HistoryQuery query, Wait wait) {
-        HistoryPage page = client.readHistory(query.limit(1));
-        if (page.entries().isEmpty()) {
-            String result = page.isComplete() ? ", so nothing was purged" : "; check the spelling of the key";
-            stdio.printError("this node has no history of '" + query.key() + "'" + result);
-            if (page.isComplete()) {
-                return ExitCode.NOT_FOUND.number();
+        Purged purged;
+        try {
+            purged = client.purgeHistory(query.key(), wait, deleteBroadcasts);
+        } catch (RumorException e) {
+            if (e.code() != ErrorCode.NOT_KNOWN) {
+                throw e;
             }
+            stdio.printError(e.getMessage());
+            return ExitCode.NOT_FOUND.number();
         }
-        Purged purged = client.purgeHistory(query.key(), wait, deleteBroadcasts);
-        if (purged.remainsIn().isEmpty()) {
-            stdio.printError("purged the values; each member removes them from its record log within seconds");
-        }
-        purged.remainsIn()
-                .forEach(place -> stdio.printError("purged the history, but the values remain " + describe(place)));
-        Acknowledgement result = purged.acknowledgement();
-        stdio.out().println(json ? JsonFormat.purged(purged, !wait.isLocal()) : result.first());
-        return MissingReceipts.report(result, wait, stdio);
-    }
-
-    private static String describe(String place) {
-        return place.equals(Purged.RECORD_LOG)
-                ? "in the record log (log-*.seg in the data directory of each member) until it is trimmed;"
-                        + " to delete the retained broadcasts before them, repeat the command with --delete-broadcasts"
-                : "in the " + place + " until it has ended";
+        String others = purged.remainsIn().isEmpty() ? "" : " except " + String.join(", ", purged.remainsIn());
+        // Only the user knows whether this is the value that had to go.
+        String current = client.readHistory(query.limit(1)).entries().stream()
+                .map(HistoryEntry::value)
+                .filter(value -> !value.isDeleted())
+                .map(value -> "; the current value of " + Timestamps.format(value.time()) + " remains")
+                .collect(Collectors.joining());
+        stdio.printError("erased the earlier values on all members" + others + current);
+        stdio.out()
+                .println(
+                        json
+                                ? JsonFormat.purged(purged)
+                                : purged.acknowledgement().first());
+        return ExitCode.DONE.number();
     }
 }

@@ -88,7 +88,7 @@ public final class ImportCommand extends ClientCommand {
             List<InputKey> input =
                     signer.map(each -> each.sign(read, client, options)).orElse(read);
             List<InputKey> own = withoutValuesOfOthers(input, status.name());
-            own.forEach(each -> each.check(status.limits().maxPayload()));
+            own.forEach(each -> each.check(status.limits()));
             if (prune && own.isEmpty()) {
                 throw RumorException.failed("--prune refuses an input without keys: to delete all keys, use "
                         + "'rumor delete --prefix " + source.prefix() + "'");

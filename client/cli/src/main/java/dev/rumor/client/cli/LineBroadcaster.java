@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import java.nio.charset.StandardCharsets;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -155,7 +156,7 @@ final class LineBroadcaster {
 
     private void add(byte[] line) throws IOException, InterruptedException {
         boolean tooLarge = line.length > maxPayload;
-        long cost = line.length + topic.length() + LINE_OVERHEAD_BYTES;
+        long cost = line.length + topic.getBytes(StandardCharsets.UTF_8).length + LINE_OVERHEAD_BYTES;
         if (tooLarge || collectedBytes + cost > maxBatchBytes) {
             sendCollectedLines();
         }

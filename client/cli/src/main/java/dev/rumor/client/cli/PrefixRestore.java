@@ -89,7 +89,7 @@ final class PrefixRestore {
 
     private ExitCode restore(BackupSummary backup, RumorClient client) throws IOException {
         Status.Limits limits = client.status().limits();
-        input.forEach(each -> each.check(limits.maxPayload()));
+        input.forEach(each -> each.check(limits));
         ImportPlan plan = new ImportPlan(input, skippedKeys, true);
         new ImportComparison(options.prefix(), true, options.prune(), options.force()).compare(plan, client, stdio);
         if (!options.json() || options.dryRun() || !options.yes()) {

@@ -98,8 +98,8 @@ public final class JsonFormat {
         return waited ? json.put("reached", result.reached()).put("missing", result.missing()) : json;
     }
 
-    public static JsonObject purged(Purged result, boolean waited) {
-        return acknowledgement(result.acknowledgement(), 0, waited).put("remains_in", result.remainsIn());
+    public static JsonObject purged(Purged result) {
+        return acknowledgement(result.acknowledgement(), 0, true).put("remains_in", result.remainsIn());
     }
 
     /// @param catalog has the tags of the members; empty if they are unknown

@@ -18,7 +18,8 @@ public interface Question {
         JOBS,
         RESTARTS,
         DISMISS,
-        EVICTION
+        EVICTION,
+        PURGE
     }
 
     Topic topic();

@@ -13,8 +13,10 @@ import dev.rumor.host.FailedWaits;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
+import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.wire.records.RecordCodec;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -30,6 +32,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /// Passes the requests of clients and of the application to the node as events, and calls their callbacks when
 /// the node answers. Adds the time limits of broadcasts that wait for other members.
@@ -45,6 +48,7 @@ public final class RequestHandler {
 
     private final Consumer<Event> eventHandler;
     private final IntSupplier activeMembers;
+    private final Supplier<Settings.Retention> retention;
     private final ScheduledExecutorService loop;
     private final FailedWaits failedWaits = new FailedWaits(System::nanoTime);
 
@@ -74,7 +78,12 @@ public final class RequestHandler {
     private String closeReason = "";
 
     /// @param eventHandler passes an event to the node and performs its effects before it returns
-    public RequestHandler(Consumer<Event> eventHandler, IntSupplier activeMembers, ScheduledExecutorService loop) {
+    public RequestHandler(
+            Consumer<Event> eventHandler,
+            IntSupplier activeMembers,
+            Supplier<Settings.Retention> retention,
+            ScheduledExecutorService loop) {
+        this.retention = retention;
         this.eventHandler = eventHandler;
         this.activeMembers = activeMembers;
         this.loop = loop;
@@ -282,6 +291,10 @@ public final class RequestHandler {
         if (!closeReason.isEmpty()) {
             return stopped();
         }
+        NodeException excess = findExcess(draft.count(), draft.size(), RecordCodec.isBroadcast(draft));
+        if (excess != null) {
+            return excess;
+        }
         if ((isQueueing() || isHeld(wait)) && queuedBytes + draft.size() > MAX_QUEUED_BYTES) {
             return new NodeException(
                     ErrorCode.NOT_READY,
@@ -301,6 +314,27 @@ public final class RequestHandler {
                         "cannot wait for " + wait.members() + " members: only " + active
                                 + (active == 1 ? " is active" : " are active"))
                 : null;
+    }
+
+    /// Returns null if the log can hold a request with these encoded records. Any thread can call this method.
+    public NodeException findExcess(int records, long bytes, boolean isBroadcast) {
+        long cost = Run.RUN_OVERHEAD_BYTES + (long) records * Run.RECORD_OVERHEAD_BYTES + bytes;
+        long limit = isBroadcast ? maxBroadcastBytes() : retention.get().maxBytes();
+        return cost <= limit
+                ? null
+                : new NodeException(
+                        ErrorCode.TOO_LARGE,
+                        "the request needs " + cost + " bytes of the record log, and the limit is " + limit
+                                + (isBroadcast
+                                        ? " (halfway between --retain-bytes and --retain-hard)"
+                                        : " (--retain-hard)")
+                                + "; send less at a time, or enlarge the log");
+    }
+
+    /// The log would delete a larger request before a reader gets it; see [HeldRecords]. Any thread can call this
+    /// method.
+    public long maxBroadcastBytes() {
+        return retention.get().almostFullBytes();
     }
 
     private NodeException stopped() {

@@ -294,7 +294,7 @@ public final class RevertPlanner {
             throw new NodeException(
                     ErrorCode.TOO_LARGE,
                     "the earlier value of '" + key.key() + "' has " + valueBytes + " bytes, the limit of this node is "
-                            + maxPayload + " (--max-payload)");
+                            + maxPayload + " (--max-payload, --retain-hard)");
         }
         unreportedBytes += valueBytes;
         long bytes = (long) CHANGE_BYTES + key.key().getBytes(UTF_8).length + valueBytes;

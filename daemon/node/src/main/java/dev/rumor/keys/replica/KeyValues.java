@@ -1,5 +1,6 @@
 package dev.rumor.keys.replica;
 
+import dev.rumor.state.apply.Commit;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
@@ -150,7 +151,7 @@ public final class KeyValues implements KeyHealth {
         StateMap map = replica.map();
         this.history = new KeyHistory(replica.history(), host.storage(), loop, host::commit);
 
-        this.eraser = new LogEraser(store, replica.history(), node, loop);
+        this.eraser = new LogEraser(store, logs, replica.history(), node, loop);
         this.waiters = new MapWaiters(map, this::servesReads, replica::acceptsWrites, loop);
         this.writer = new KeyWriter(replica, requests, waiters, loop, options.limits());
         this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
@@ -411,20 +412,17 @@ public final class KeyValues implements KeyHealth {
         return writer.write(changes, isRevert, by, wait, callback);
     }
 
-    /// Like a write, but removes the earlier values of the key from all members.
-    public Runnable purge(
-            String key, boolean deletesBroadcasts, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
-        return writer.write(List.of(KeyHistory.purge(key, map(), deletesBroadcasts)), by, wait, callback);
+    /// Like a write, but removes the earlier values of the key from all members; see [PurgeSteps].
+    public Runnable purge(String key, boolean deletesBroadcasts, Authorship by, Callback<Acknowledgement> callback) {
+        return writer.write(List.of(KeyHistory.purge(key, map(), deletesBroadcasts)), by, Wait.local(), callback);
     }
 
-    /// Completes when the store lacks the purged values of this key, with whether they remain in the log.
-    public CompletableFuture<Boolean> erase(String key) {
-        return host.commit().thenCombine(eraser.erase(key), (result, remains) -> {
-            if (!result.problem().isEmpty()) {
-                throw new NodeException(ErrorCode.NOT_READY, result.problem());
-            }
-            return remains;
-        });
+    LogEraser eraser() {
+        return eraser;
+    }
+
+    CompletableFuture<Commit.Result> commit() {
+        return host.commit();
     }
 
     KeyWriter writer() {

@@ -1,5 +1,7 @@
 package dev.rumor.storage.log;
 
+import java.util.Map;
+import java.util.function.Predicate;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -300,7 +302,8 @@ public final class DiskStore implements Store {
             switch (request) {
                 case WriteRequest.UpdateState update -> update.onDurable().run();
                 case WriteRequest.StartSegment roll -> roll.onDurable().run();
-                case WriteRequest.AppendRun _, WriteRequest.Close _ -> {}
+                case WriteRequest.Wipe wipe -> wipe.done().complete(true);
+ case WriteRequest.AppendRun _, WriteRequest.Close _ -> {}
             }
         }
     }
@@ -426,47 +429,29 @@ public final class DiskStore implements Store {
         }));
     }
 
-    /// Each segment is a part. Runs that have left their log can still be in a segment, so this reads the files.
     @Override
-    public void scan(ObjLongConsumer<Run> visitor, Consumer<Boolean> done) {
+    public CompletableFuture<Boolean> wipe(Predicate<Run> matches) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
         Segment used = segments.newest().cost() > 0 || backlogBytes > 0 ? segments.newest() : null;
         writer.add(new WriteRequest.StartSegment(() -> {
-            boolean hasRolled = segments.newest() != used; // a full disk prevents a new segment
+            if (segments.newest() == used) {
+                done.completeExceptionally(new IOException("the disk has no space for a new segment"));
+                return;
+            }
             List<Segment> closed = segments.closed();
             Thread.ofPlatform().daemon().name("rumor-scan-" + options.name()).start(() -> {
-                boolean isComplete = hasRolled
-                        && closed.stream()
-                                .filter(segment -> !scan(segment, visitor))
-                                .toList()
-                                .isEmpty();
-                // If the node has ended, the next start scans the log again.
-                Loops.post(eventLoop, () -> done.accept(isComplete));
+                try {
+                    Map<Long, Integer> found = new SegmentWiper(options.disk()).find(closed, matches);
+                    Loops.post(eventLoop, () -> {
+                        index.logs().values().forEach(each -> each.forEachRun(0, (_, live) -> found.remove(live)));
+                        writer.add(new WriteRequest.Wipe(found, done));
+                    });
+                } catch (IOException | RuntimeException failed) {
+                    Loops.post(eventLoop, () -> done.completeExceptionally(failed));
+                }
             });
         }));
-    }
-
-    private boolean scan(Segment segment, ObjLongConsumer<Run> visitor) {
-        try (Disk.File opened = options.disk().open(segment.fileName())) {
-            BufferedFileReader file = new BufferedFileReader(opened);
-            for (Block block = Block.findNext(file, segment.salt, Segment.HEADER_BYTES);
-                    block != null;
-                    block = Block.findNext(file, segment.salt, block.end())) {
-                Run run = RunBlock.decode(block);
-                if (run != null) {
-                    visitor.accept(run, segment.number);
-                }
-            }
-            return !file.hasReadErrors();
-        } catch (IOException | RuntimeException failed) {
-            return failed instanceof NoSuchFileException; // a trim has deleted the segment
-        }
-    }
-
-    @Override
-    public Optional<List<Effect.Removable>> expireParts(long upTo) {
-        return segments.expireUpTo(upTo)
-                ? Optional.of(index.expiredBefore(upTo + 1 << Integer.SIZE))
-                : Optional.empty();
+        return done;
     }
 
     // --- end

@@ -119,15 +119,4 @@ final class LogIndex {
         }
         return count;
     }
-
-    /// For each log, the last run whose location precedes this one.
-    List<Effect.Removable> expiredBefore(long location) {
-        Map<Origin, Effect.Removable> expired = new TreeMap<>();
-        logs.forEach((origin, log) -> log.forEachRun(0, (last, each) -> {
-            if (each > 0 && each < location) {
-                expired.put(origin, new Effect.Removable(origin, last, true));
-            }
-        }));
-        return List.copyOf(expired.values());
-    }
 }

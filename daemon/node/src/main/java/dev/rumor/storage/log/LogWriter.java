@@ -1,5 +1,7 @@
 package dev.rumor.storage.log;
 
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.DiskFault;
@@ -58,6 +60,12 @@ public final class LogWriter {
         ///
         /// @param onDurable runs on the event loop
         record StartSegment(Runnable onDurable) implements WriteRequest {}
+
+        /// Overwrites trimmed runs once their trim is durable, and removes the bytes of all trimmed segments.
+        ///
+        /// @param runs see [SegmentWiper#overwrite]
+        /// @param done completes on the event loop
+        record Wipe(Map<Long, Integer> runs, CompletableFuture<Boolean> done) implements WriteRequest {}
 
         /// Ends the thread.
         record Close() implements WriteRequest {}
@@ -455,7 +463,7 @@ public final class LogWriter {
                 case WriteRequest.AppendRun append -> appends.add(append);
                 case WriteRequest.UpdateState update -> changes.addAll(update.changes());
                 case WriteRequest.StartSegment _ -> roll = true;
-                case WriteRequest.Close _ -> {}
+                case WriteRequest.Wipe _, WriteRequest.Close _ -> {}
             }
         }
         long start = System.nanoTime();
@@ -466,12 +474,28 @@ public final class LogWriter {
         syncedOffsetWritten = false;
         // The group is durable, so no later error may repeat it.
         persist(this::deleteObsoleteSegments);
+        for (WriteRequest request : group) {
+            if (request instanceof WriteRequest.Wipe wipe) {
+                wipe(wipe);
+            }
+        }
         if (roll && segmentWriter.cost() > 0) {
             rollSegment();
         }
         WrittenGroup result = new WrittenGroup(List.copyOf(group), written.runs(), segmentWriter.segment(), nanos);
         group.clear();
         Loops.post(callbacks.eventLoop, () -> callbacks.onWritten.accept(result));
+    }
+
+    /// A failure does not stop the log. It reaches the event loop before the group does.
+    private void wipe(WriteRequest.Wipe request) {
+        persist(this::stopReusingFiles);
+        try {
+            new SegmentWiper(disk).overwrite(request.runs());
+            disk.sync();
+        } catch (IOException e) {
+            Loops.post(callbacks.eventLoop, () -> request.done().completeExceptionally(e));
+        }
     }
 
     private void writeSyncedOffset() throws IOException {

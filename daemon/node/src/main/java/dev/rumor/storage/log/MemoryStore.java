@@ -153,25 +153,6 @@ public final class MemoryStore implements Store {
         return index;
     }
 
-    /// Each run is a part.
-    @Override
-    public void scan(ObjLongConsumer<Run> visitor, Consumer<Boolean> done) {
-        index.logs()
-                .forEach((origin, log) -> log.forEachRun(
-                        0,
-                        (last, location) -> visitor.accept(
-                                index.fromMemory(
-                                        origin,
-                                        log.find(last - 1, last, 1).getFirst().end()),
-                                location)));
-        done.accept(true);
-    }
-
-    @Override
-    public Optional<List<Effect.Removable>> expireParts(long upTo) {
-        return Optional.of(index.expiredBefore(upTo + 1)).filter(records -> !records.isEmpty());
-    }
-
     @Override
     public void close() {}
 }

@@ -20,9 +20,6 @@ final class RetainedSegments {
     private final TreeMap<Long, Segment> segments = new TreeMap<>();
     private final LogIndex index;
 
-    /// The segments up to this number exceed the limits in any case.
-    private long lastExpired;
-
     RetainedSegments(LogIndex index, List<Segment> segments) {
         this.index = index;
         segments.forEach(this::add);
@@ -34,12 +31,6 @@ final class RetainedSegments {
 
     List<Segment> closed() {
         return List.copyOf(segments.headMap(segments.lastKey()).values());
-    }
-
-    /// Returns whether such a segment exists.
-    boolean expireUpTo(long number) {
-        lastExpired = number;
-        return segments.firstKey() <= number;
     }
 
     /// The segment to which new groups are appended.
@@ -75,8 +66,7 @@ final class RetainedSegments {
         for (Segment segment : segments.values()) {
             boolean exceedsLimits = bytes > limits.maxBytes
                     || segment.isOlderThan(limits.oldestMillis)
-                    || segment.cost() == 0
-                    || segment.number <= lastExpired;
+                    || segment.cost() == 0;
             if (exceedsLimits && !required.contains(segment.number)) {
                 result.add(segment);
                 bytes -= segment.cost();

@@ -1,5 +1,7 @@
 package dev.rumor.storage.log;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Entry;
@@ -86,15 +88,12 @@ public interface Store extends AutoCloseable {
     /// The records before it are not available, so a reader has to report a gap.
     long nextReadable(Origin origin, long after, long upTo);
 
-    /// Visits all runs that the store still contains in any form, with the number of their *part*. The store deletes a
-    /// part as a whole, and later runs go into higher parts.
+    /// Overwrites the matching runs that have left their log, but are still in a file. Completes on the event loop.
     ///
-    /// @param visitor can run on another thread
-    /// @param done runs on the event loop, and receives whether the visitor has seen all runs
-    void scan(ObjLongConsumer<Run> visitor, Consumer<Boolean> done);
-
-    /// Returns the records whose [#trim] also deletes the parts up to this one; empty if no such part remains.
-    Optional<List<Effect.Removable>> expireParts(long upTo);
+    /// @param matches runs on another thread
+    default CompletableFuture<Boolean> wipe(Predicate<Run> matches) {
+        return CompletableFuture.completedFuture(true);
+    }
 
     /// The listener is called on the event loop when a write fails, and when writes succeed again.
     default void setFaultListener(Consumer<Event.DiskChanged> listener) {}

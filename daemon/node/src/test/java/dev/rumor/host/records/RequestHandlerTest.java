@@ -2,6 +2,7 @@ package dev.rumor.host.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.protocol.Settings;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Wait;
@@ -32,7 +33,7 @@ class RequestHandlerTest {
     private final List<Event> events = new ArrayList<>();
     private final List<String> results = new ArrayList<>();
     private int activeMembers = 3;
-    private final RequestHandler requests = new RequestHandler(this::handle, () -> activeMembers, loop.eventLoop());
+    private final RequestHandler requests = new RequestHandler(this::handle, () -> activeMembers, () -> Settings.Retention.DEFAULT, loop.eventLoop());
     private long lastRecord;
 
     @BeforeEach

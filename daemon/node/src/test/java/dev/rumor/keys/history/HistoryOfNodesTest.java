@@ -199,7 +199,7 @@ class HistoryOfNodesTest {
         assertThat(historyFiles()).contains("leaked");
 
         set(admin, "password", "new");
-        admin.purgeHistory("password").join();
+        assertFails(admin.purgeHistory("password"), "is absent");
         assertThat(session(admin, "admin").history("password", "").join()).hasSize(1);
         assertFails(admin.revert(Revert.ofKey("password")), "does not reach back");
         for (int k = 0; k < 2; k++) {

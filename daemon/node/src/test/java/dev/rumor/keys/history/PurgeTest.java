@@ -3,13 +3,17 @@ package dev.rumor.keys.history;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.Purged;
 import dev.rumor.client.RolloutPlan;
-import dev.rumor.node.AssembledNode;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.Wait;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
@@ -23,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -86,9 +91,33 @@ class PurgeTest {
                 .untilAsserted(() -> assertThat(filesWith(SECRET)).isEmpty());
     }
 
+    private static void assertFails(CompletableFuture<?> purge, ErrorCode code, String... texts) {
+        assertThatThrownBy(purge::join)
+                .hasMessageContainingAll(texts)
+                .cause()
+                .isInstanceOfSatisfying(
+                        RumorException.class, e -> assertThat(e.code()).isEqualTo(code));
+    }
+
+    private static void awaitCluster(Rumor... members) {
+        await().until(() -> Stream.of(members).allMatch(each -> TestNodes.seesCompleteCluster(each, members.length)));
+    }
+
+    private static List<String> broadcasts(Rumor node) {
+        try (RumorClient client = RumorClient.connect(node.address(), TestTimeout.LIMIT)) {
+            return client.read("topic", 100)
+                    .map(each -> each.text().orElseThrow())
+                    .toList();
+        }
+    }
+
+    private static void broadcast(Rumor node, String text) {
+        node.broadcast("topic", text.getBytes(UTF_8)).join();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 10_000})
-    void theValueLeavesTheStoreAtOnceAndThenTheLog(int repetitions) throws IOException {
+    void noFileHasTheValueWhenThePurgeSucceeds(int repetitions) throws IOException {
         Rumor node = start("lone");
         set(node, "password", SECRET.repeat(repetitions));
         for (int k = 0; k < 200; k++) {
@@ -100,66 +129,217 @@ class PurgeTest {
         assertThat(filesWith(SECRET)).contains("lone/keys.db", "lone/log-00000001.seg");
 
         assertThat(node.purgeHistory("password", false).join().remainsIn()).isEmpty();
-        assertThat(filesWith(SECRET)).allMatch(name -> name.startsWith("lone/log-"));
-        awaitErasure();
+        assertThat(filesWith(SECRET)).isEmpty();
         node.close();
         node = start("lone");
         assertThat(get(node, "password")).isEqualTo("new");
         assertThat(node.list("p")).hasSize(201);
+        node.purgeHistory("password").join();
+    }
+
+    @Test
+    void laterBroadcastsAndThoseOfOtherMembersRemain() throws IOException {
+        Rumor writer = start("writer");
+        Rumor other = start("other", writer);
+        awaitCluster(writer, other);
+        broadcast(other, "earlier");
+        set(writer, "password", SECRET);
+        broadcast(writer, "later");
+        set(writer, "password", "new");
+
+        writer.purgeHistory("password").join();
+        assertThat(filesWith(SECRET)).isEmpty();
+
+        other.close();
+        Rumor restarted = start("other", writer);
+        Rumor joiner = start("joiner", writer);
+        for (Rumor each : List.of(writer, restarted, joiner)) {
+            await().untilAsserted(() -> assertThat(broadcasts(each)).containsExactlyInAnyOrder("earlier", "later"));
+            await().until(() -> get(each, "password").equals("new"));
+        }
         assertThat(filesWith(SECRET)).isEmpty();
     }
 
     @Test
-    void aMemberThatReturnsLaterErasesItToo() throws IOException {
+    void earlierBroadcastsAreDeletedOnlyWithConsent() throws IOException {
+        Rumor node = start("lone");
+        broadcast(node, "earlier");
+        set(node, "password", SECRET, "new");
+        broadcast(node, "later");
+
+        assertFails(
+                node.purgeHistory("password"), ErrorCode.CONDITION_FAILED, "--delete-broadcasts", "deleteBroadcasts");
+        assertThat(node.readHistory(HistoryQuery.ofKey("password")).join().entries())
+                .hasSize(2);
+        assertThat(broadcasts(node)).containsExactly("earlier", "later");
+
+        node.purgeHistory("password", true).join();
+        assertThat(filesWith(SECRET)).isEmpty();
+        assertThat(broadcasts(node)).containsExactly("later");
+
+        set(node, "password", SECRET, "newer");
+        assertFails(node.purgeHistory("password"), ErrorCode.CONDITION_FAILED, "--delete-broadcasts");
+    }
+
+    /// The admin keeps no broadcast that the other member has stored.
+    private Rumor leakBehindBroadcastAtOther(Rumor admin) throws IOException {
+        Rumor other = start("other", admin);
+        awaitCluster(admin, other);
+        broadcast(admin, "earlier");
+        set(admin, "password", SECRET, "new");
+        await().until(() -> broadcasts(admin).isEmpty());
+        await().until(() -> get(other, "password").equals("new"));
+        assertThat(broadcasts(other)).contains("earlier");
+        return other;
+    }
+
+    private Rumor startWithShortLog() throws IOException {
+        return nodes.start("admin", Map.of("retain-bytes", "0B", "retain-hard", "1MiB"));
+    }
+
+    @Test
+    void theBroadcastsOfAnotherMemberCountToo() throws IOException {
+        Rumor admin = startWithShortLog();
+        Rumor other = leakBehindBroadcastAtOther(admin);
+        assertFails(admin.purgeHistory("password"), ErrorCode.CONDITION_FAILED, "nothing was purged", "other");
+        assertThat(other.readHistory(HistoryQuery.ofKey("password")).join().entries())
+                .hasSize(2);
+
+        admin.purgeHistory("password", true).join();
+        assertThat(filesWith(SECRET)).isEmpty();
+    }
+
+    @Test
+    void aMemberThatMissedTheCheckKeepsItsBroadcastsAndConfirmsNothing() throws IOException {
+        Rumor admin = startWithShortLog();
+        leakBehindBroadcastAtOther(admin).close();
+        assertFails(admin.purgeHistory("password"), ErrorCode.OUTCOME_UNKNOWN, "other is absent");
+
+        Rumor returned = start("other", admin);
+        await().until(() -> returned.readHistory(HistoryQuery.ofKey("password"))
+                        .join()
+                        .entries()
+                        .size()
+                == 1);
+        awaitCluster(admin, returned);
+        assertFails(admin.purgeHistory("password"), ErrorCode.CONDITION_FAILED, "--delete-broadcasts");
+        assertThat(broadcasts(returned)).contains("earlier");
+    }
+
+    @Test
+    void anAbsentMemberFailsThePurgeAndErasesTheValueWhenItReturns() throws IOException {
         Rumor admin = start("admin");
         Rumor absent = start("absent", admin);
-        await().until(() -> TestNodes.seesCompleteCluster(admin, 2) && TestNodes.seesCompleteCluster(absent, 2));
+        awaitCluster(admin, absent);
         set(absent, "password", SECRET);
         await().until(() -> get(admin, "password").equals(SECRET));
         absent.close();
 
         set(admin, "password", "new");
-        admin.purgeHistory("password").join();
-        await().atMost(TestTimeout.LIMIT)
-                .untilAsserted(() -> assertThat(filesWith(SECRET))
-                        .allMatch(name -> name.startsWith("absent/"))
-                        .isNotEmpty());
+        assertFails(admin.purgeHistory("password"), ErrorCode.OUTCOME_UNKNOWN, "only 1 of 2", "absent is absent");
+        assertThat(filesWith(SECRET))
+                .allMatch(name -> name.startsWith("absent/"))
+                .isNotEmpty();
+        try (RumorClient client = RumorClient.connect(admin.address(), TestTimeout.LIMIT)) {
+            assertThat(client.purgeHistory("password", Wait.members(1, TestTimeout.LIMIT), false)
+                            .remainsIn())
+                    .containsExactly("member absent");
+        }
+
         Rumor returned = start("absent", admin);
         awaitErasure();
         assertThat(get(returned, "password")).isEqualTo("new");
+        awaitCluster(admin, returned);
+        admin.purgeHistory("password").join();
     }
 
     @Test
-    void retainedBroadcastsAreDeletedOnlyWithConsent() throws IOException {
-        Rumor node = start("lone");
-        node.broadcast("topic", "earlier broadcast".getBytes(UTF_8)).join();
-        set(node, "password", SECRET, "new");
+    void aStopFailsThePurgeAndTheNextStartCompletesIt() throws IOException {
+        Rumor admin = start("admin");
+        Rumor absent = start("absent", admin);
+        awaitCluster(admin, absent);
+        absent.close();
+        set(admin, "password", SECRET, "new");
 
-        assertThat(node.purgeHistory("password", false).join().remainsIn()).containsExactly(Purged.RECORD_LOG);
-        node.broadcast("topic", "later broadcast".getBytes(UTF_8)).join();
-        assertThat(node.purgeHistory("other", true).join().remainsIn()).isEmpty();
-        assertThat(filesWith(SECRET)).containsExactly("lone/log-00000001.seg");
-        assertThat(filesWith("earlier broadcast")).isNotEmpty();
-
-        assertThat(node.purgeHistory("password", true).join().remainsIn()).isEmpty();
+        // The log waits for the absent member before it loses the records.
+        CompletableFuture<?> purge = admin.purgeHistory("password");
+        await().until(() -> admin.readHistory(HistoryQuery.ofKey("password"))
+                        .join()
+                        .entries()
+                        .size()
+                == 1);
+        admin.close();
+        assertFails(purge, ErrorCode.OUTCOME_UNKNOWN, "values may remain");
+        start("admin");
         awaitErasure();
-        assertThat(filesWith("later broadcast")).isNotEmpty();
     }
 
     @Test
-    void aRolloutKeepsTheValueUntilItHasEnded() throws IOException {
+    void aCheckThatDoesNotFinishInTimeChangesNothing() throws IOException {
         Rumor node = start("lone");
-        set(node, "password", "old");
+        set(node, "password", SECRET, "new");
+        // A member answers the first question before it has read its log, and the time is over before the second.
+        try (RumorClient client = RumorClient.connect(node.address(), TestTimeout.LIMIT)) {
+            assertThatThrownBy(() -> client.purgeHistory("password", Wait.all(Duration.ofMillis(1)), false))
+                    .hasMessageContainingAll("nothing was purged", "--within");
+        }
+        assertThat(node.readHistory(HistoryQuery.ofKey("password")).join().entries())
+                .hasSize(2);
+    }
+
+    @Test
+    void anOpenRolloutPreventsThePurge() throws IOException {
+        Rumor node = start("lone");
         RolloutPlan plan = RolloutPlan.of(List.of(KeyChange.set("password", SECRET.getBytes(UTF_8))))
                 .stages("all")
                 .soak(Duration.ofHours(1));
         String id = node.startRollout(plan).join().id();
 
-        assertThat(node.purgeHistory("password", false).join().remainsIn()).containsExactly("rollout " + id);
+        assertFails(node.purgeHistory("password", true), ErrorCode.CONDITION_FAILED, "rumor rollout abort " + id);
         node.abortRollout(id).join();
-        awaitErasure();
+        node.purgeHistory("password").join();
+        assertThat(filesWith(SECRET)).isEmpty();
         assertThat(node.rollouts()).isEmpty();
-        assertThat(get(node, "password")).isEqualTo("old");
+    }
+
+    @Test
+    void aPurgeThatWouldEraseNothingFails() throws IOException {
+        Rumor node = start("lone");
+        assertFails(node.purgeHistory("password"), ErrorCode.NOT_KNOWN, "spelling");
+        for (int k = 0; k < 2; k++) {
+            set(node, "password", SECRET, SECRET);
+            assertFails(node.purgeHistory("password"), ErrorCode.CONDITION_FAILED, "replace or delete the key first");
+            node.delete("password").join();
+            node.purgeHistory("password").join();
+            assertThat(filesWith(SECRET)).isEmpty();
+        }
+    }
+
+    @Test
+    void theCurrentValueFailsThePurgeAlsoIfItsCopiesFollowBroadcasts() throws IOException {
+        Rumor node = start("lone");
+        broadcast(node, "earlier");
+        set(node, "password", SECRET, SECRET);
+        assertFails(node.purgeHistory("password", true), ErrorCode.CONDITION_FAILED, "delete the key first");
+        assertThat(broadcasts(node)).containsExactly("earlier");
+    }
+
+    @Test
+    void aRevertedValueAndOneWithoutHistoryAreErased() throws IOException {
+        Rumor node = nodes.startDurable("lone", directory, "history-values", "0");
+        set(node, "password", "good", SECRET, "good");
+        node.purgeHistory("password").join();
+        assertThat(filesWith(SECRET)).isEmpty();
+    }
+
+    @Test
+    void theFormerDataOfACloneFailsThePurge() throws IOException {
+        Rumor node = start("lone");
+        set(node, "password", SECRET, "new");
+        Path former = Files.createDirectory(directory.resolve("lone/former-n1-1"));
+        assertFails(node.purgeHistory("password"), ErrorCode.OUTCOME_UNKNOWN, "lone has a copy", "former-");
+        Files.delete(former);
+        node.purgeHistory("password").join();
     }
 
     @Test
@@ -167,16 +347,6 @@ class PurgeTest {
         Rumor node = nodes.start("memory");
         set(node, "password", SECRET, "new");
         assertThat(node.purgeHistory("password", false).join().remainsIn()).isEmpty();
-        await().until(() -> AssembledNode.of(node)
-                        .tcp()
-                        .state()
-                        .join()
-                        .status()
-                        .logs()
-                        .getFirst()
-                        .begin()
-                        .number()
-                > 0);
 
         Rumor joiner = start("joiner", node);
         await().until(() -> get(joiner, "password").equals("new"));

@@ -87,6 +87,55 @@ class DiskStoreTest {
     }
 
     @Test
+    void aWipeOverwritesOnlyTrimmedRunsAndLeavesNoDamage() throws IOException {
+        Run secret = run(B, 1, 3, RECORD_BYTES);
+        try (TestStore store = TestStore.create(disk)) {
+            store.appendAndWait(run(A, 1, 3), secret, run(B, 4, 6));
+            store.trim(1 << 20, 0, new Removable(B, 3, true));
+            assertThat(FaultyDisk.indexOf(disk.bytes(Segment.fileName(1)), secret.bytes())).isPositive();
+            assertThat(store.wipe(_ -> true)).isTrue();
+        }
+        disk.crash(new Random(1));
+        assertThat(FaultyDisk.indexOf(disk.bytes(Segment.fileName(1)), secret.bytes())).isNegative();
+        try (LogLines log = new LogLines();
+                TestStore store = TestStore.open(disk)) {
+            assertThat(log.all()).isEmpty();
+            assertThat(store.started.origin()).contains(A);
+            assertThat(store.damaged(B)).isEmpty();
+            assertThat(store.read(A, 0, 3)).containsExactly(run(A, 1, 3));
+            assertThat(store.read(B, 3, 6)).containsExactly(run(B, 4, 6));
+        }
+    }
+
+    @Test
+    void aWipeCompletesAnInterruptedOne() throws IOException {
+        Run secret = run(B, 1, 3, RECORD_BYTES);
+        try (TestStore store = TestStore.create(disk)) {
+            store.appendAndWait(run(A, 1, 3), secret);
+            store.trim(1 << 20, 0, new Removable(B, 3, true));
+        }
+        byte[] file = disk.bytes(Segment.fileName(1));
+        int start = FaultyDisk.indexOf(file, secret.bytes());
+        Arrays.fill(file, start, start + RECORD_BYTES, (byte) 0);
+        disk.replace(Segment.fileName(1), file);
+        try (TestStore store = TestStore.open(disk)) {
+            assertThat(store.wipe(_ -> false)).isTrue();
+        }
+        assertThat(Arrays.copyOfRange(disk.bytes(Segment.fileName(1)), start, start + secret.bytes().length))
+                .containsOnly(0);
+    }
+
+    @Test
+    void aWipeFailsIfASegmentIsUnreadable() throws IOException {
+        try (TestStore store = TestStore.create(disk)) {
+            store.appendAndWait(run(A, 1, 3));
+            assertThat(store.wipe(_ -> true)).isTrue();
+            disk.failReadsFrom(0);
+            assertThat(store.wipe(_ -> true)).isFalse();
+        }
+    }
+
+    @Test
     void aRemovalRemainsSecondHandAfterARestart() throws IOException {
         List<Entry> entries = List.of(
                 new Removal(A, Removal.Reason.ABSENT, 5, 6, new Proof("a2V5", "", ""), true),

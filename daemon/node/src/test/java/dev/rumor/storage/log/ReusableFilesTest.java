@@ -66,6 +66,14 @@ class ReusableFilesTest {
     }
 
     @Test
+    void aWipeLeavesNoBytesOfTrimmedSegments() throws IOException {
+        try (TestStore store = openWithReusedFile()) {
+            assertThat(store.wipe(_ -> false)).isTrue();
+            assertThat(hasTrimmedRecords(disk)).isFalse();
+        }
+    }
+
+    @Test
     void anInterruptedWriteIsStillReported() throws IOException {
         try (TestStore store = openWithReusedFile()) {
             disk.failAfterSyncs(0);

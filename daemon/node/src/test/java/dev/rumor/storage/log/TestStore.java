@@ -2,6 +2,8 @@ package dev.rumor.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Predicate;
+import java.util.concurrent.CompletableFuture;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -186,6 +188,13 @@ public final class TestStore implements AutoCloseable {
     }
 
     /// The damaged records that were found at the start.
+    /// Returns whether it has succeeded.
+    boolean wipe(Predicate<Run> matches) {
+        CompletableFuture<Boolean> done = durableStore.wipe(matches);
+        await(done::isDone);
+        return !done.isCompletedExceptionally();
+    }
+
     List<Gap> damaged(Origin origin) {
         return started.logs().stream()
                 .filter(log -> log.origin().equals(origin))

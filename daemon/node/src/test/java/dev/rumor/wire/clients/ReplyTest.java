@@ -160,7 +160,7 @@ class ReplyTest {
                         61,
                         new Contents.OfPurged(
                                         new Contents.OfAcknowledgement(ID, 1, false, Optional.of(RECEIPTS)).result(),
-                                        List.of(Purged.RECORD_LOG))
+                                        List.of("record log"))
                                 .result(),
                         WAIT));
         checkGolden(Stream.of(replies.stream(), repliesAboutDeployments(value), repliesAboutConsumers())

@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.internal.ClusterResults;
 import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.fuzz.FuzzTarget;
 import dev.rumor.state.entry.Change;
@@ -159,7 +160,7 @@ class ImportFuzzTest {
     /// The node must accept each key that the command accepts.
     private static void use(InputKey key) {
         try {
-            key.check(RumorClient.MAX_PAYLOAD_BYTES);
+            key.check(ClusterResults.limits(RumorClient.MAX_PAYLOAD_BYTES, 1 << 30, 1 << 30));
         } catch (RumorException refused) {
             assertThat(refused.getMessage()).hasSizeLessThan(1_000);
             return;

@@ -33,15 +33,18 @@ public record Purges(Entries byKey, long newest) {
     ///
     /// @param hash of the key, which alone can have the maximum length of a name
     public static Draft draft(String key, String hash, @Nullable KeyEntry current, boolean deletesBroadcasts) {
-        long kept =
-                current == null || current.isTombstone() ? 0 : current.version().timestamp();
         return Draft.put(
                         PREFIX + hash,
                         new Encoder()
-                                .fixed(Long.reverseBytes(kept))
+                                .fixed(Long.reverseBytes(keptOf(current)))
                                 .raw(key.getBytes(UTF_8))
                                 .toBytes())
                 .with(Attributes.NONE.withFlags(deletesBroadcasts ? DELETES_BROADCASTS : 0));
+    }
+
+    /// The timestamp of the write that a purge leaves, or 0.
+    public static long keptOf(@Nullable KeyEntry current) {
+        return current == null || current.isTombstone() ? 0 : current.timestamp();
     }
 
     /// Empty unless this entry is a purge.
@@ -61,11 +64,21 @@ public record Purges(Entries byKey, long newest) {
                 .orElse(this);
     }
 
+    /// That of the latest purge of this key, or 0.
+    public long timestamp(String key) {
+        KeyEntry purge = byKey.get(key);
+        return purge == null ? 0 : purge.timestamp();
+    }
+
+    /// The [#keptOf] of the latest purge of this key.
+    public long kept(String key) {
+        KeyEntry purge = byKey.get(key);
+        return purge == null ? 0 : Long.reverseBytes(Decoder.fixed(purge.value()));
+    }
+
     public boolean covers(String key, long timestamp) {
         KeyEntry purge = byKey.get(key);
-        return purge != null
-                && timestamp <= purge.version().timestamp()
-                && timestamp != Long.reverseBytes(Decoder.fixed(purge.value()));
+        return purge != null && timestamp <= purge.timestamp() && timestamp != kept(key);
     }
 
     /// Whether the purge of this key may delete the broadcasts that precede its values in the log.

@@ -146,11 +146,11 @@ public final class RolloutEngine {
         }
     }
 
-    /// Whether the map still has an ended rollout of this key that a purge deletes.
+    /// Whether the map still has a rollout of this key that a purge deletes once it has ended.
     public boolean hasPurgedPlan(String key) {
         return index.all().stream()
                 .anyMatch(each ->
-                        each.cause() != null && each.definition.requestedKeys().contains(key) && index.isPurged(each));
+                        each.definition.requestedKeys().contains(key) && index.isPurged(each));
     }
 
     public StagedValues staged() {

@@ -187,7 +187,7 @@ public final class DeployCommand extends RolloutCommand {
     private static DeployPlan withKeys(DeployPlan plan, List<InputKey> input, Status.Limits limits) {
         Map<String, KeyChange> changes = new TreeMap<>();
         for (InputKey each : input) {
-            each.check(limits.maxPayload());
+            each.check(limits);
             if (each.change().whileUp() || !each.change().ttl().isZero()) {
                 throw each.invalid("has a lifetime, which a deployment cannot set: remove it from the input");
             }
