@@ -66,10 +66,13 @@ export class Token {
 
   /** Returns the cause of a failed handshake, with the remedy. @param {NodeJS.ErrnoException} error */
   explain({ code, message }) {
+    const mismatch = this.node
+      ? 'it is another daemon; use a token of its cluster, or set RUMOR_DATA_DIR to its data directory'
+      : `${message}; if the secret or the authority was replaced, use 'rumor token --renew'`;
     const remedy =
       code === 'DEPTH_ZERO_SELF_SIGNED_CERT' && !this.trust.authorities
         ? 'it is another program, or a release before 0.8; upgrade the daemon first'
-        : `${message}; if the secret or the authority was replaced, use 'rumor token --renew'`;
+        : mismatch;
     return `its certificate is not from the cluster of ${this.file}: ${remedy}`;
   }
 }

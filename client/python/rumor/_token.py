@@ -57,6 +57,8 @@ class Token(NamedTuple):
             return "it does not use encryption, which a token needs" if is_plain else f"TLS has failed: {error}"
         if error.verify_code == _SELF_SIGNED and not self.trust.authorities:
             remedy = "it is another program, or a release before 0.8; upgrade the daemon first"
+        elif self.node:
+            remedy = "it is another daemon; use a token of its cluster, or set RUMOR_DATA_DIR to its data directory"
         else:
             remedy = f"{error.verify_message}; if the secret or the authority was replaced, use 'rumor token --renew'"
         return f"its certificate is not from the cluster of {self.file}: {remedy}"

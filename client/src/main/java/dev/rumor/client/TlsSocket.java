@@ -83,7 +83,7 @@ final class TlsSocket {
             authenticate(encrypted, loaded);
         } catch (CertificateException e) {
             String message = credentials.isLocal()
-                    ? "it needs credentials: use --token-file"
+                    ? "it needs credentials: use --token-file, or set RUMOR_DATA_DIR to its data directory"
                     : "the node is not trusted: " + e.getMessage();
             boolean trustsKeys = loaded.tokens().stream()
                     .anyMatch(each -> !each.trust().keys().isEmpty());

@@ -86,6 +86,20 @@ class DowngradeTest extends SecuredNodes {
     }
 
     @Test
+    void aSecuredNodeWithAnotherDirectoryNeedsTheVariable() throws IOException {
+        secured.close();
+        nodes.startDurable(
+                "other",
+                directory,
+                "listen",
+                address.toString(),
+                "secret-file",
+                file("secret").toString());
+
+        assertThatThrownBy(() -> RumorClient.connect(environment).close()).hasMessageContaining("set RUMOR_DATA_DIR");
+    }
+
+    @Test
     void aDamagedTokenStillProtectsThePort() throws IOException {
         secured.close();
         startOnPort("other");

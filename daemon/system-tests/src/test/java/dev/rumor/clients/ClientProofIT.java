@@ -140,6 +140,20 @@ class ClientProofIT {
         assertWorks(apps.get(1));
     }
 
+    /// After a restore, the old directory still has its token, and renewing it would not help.
+    @Test
+    void theLocalTokenOfAnotherDaemonNeedsNoRenewal() throws IOException {
+        DaemonNode original = daemon("n1", admin.settings());
+        String data = directory.resolve("n1").toString();
+        Driver app = start(Map.of("RUMOR_URL", "http://" + HOST + ":" + port, "RUMOR_DATA_DIR", data));
+        assertWorks(app);
+        original.close();
+        daemon("restored", admin.settings());
+        assertThat(failure("unreachable", () -> app.get("key")))
+                .contains("set RUMOR_DATA_DIR")
+                .doesNotContain("--renew");
+    }
+
     /// A daemon of 0.7 shows this certificate for each name.
     @Test
     void aSelfSignedCertificateProvesNothing() throws Exception {

@@ -30,8 +30,8 @@ final class HandlerOptions {
     private final OptionSpec origins = CommandBuilder.repeatable(
             "--origin",
             "KEY|NAME",
-            "Skip the records of other senders. 'rumor members NAME' prints a key. A cluster with a secret "
-                    + "needs keys. A * at the end matches any rest of a name.");
+            "Skip the records of other senders. 'rumor members NAME' prints the KEY of a sender. A cluster with a "
+                    + "secret refuses a NAME. A * at the end matches any rest of a name.");
 
     CommandBuilder addTo(CommandBuilder builder) {
         return builder.option(

@@ -181,7 +181,7 @@ public final class RestoreCommand extends ClientCommand {
         if (!dryRun) {
             stdio.printError("start this node first, with your usual settings: rumor daemon --name " + chosen
                     + " --data-dir " + TerminalText.shellWord(path.toString()));
-            stdio.printError("start the others with empty directories, and this node in --seeds");
+            stdio.printError("start the other nodes with empty directories, and name this node in their --seeds");
         }
     }
 }

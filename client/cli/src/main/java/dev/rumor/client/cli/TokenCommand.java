@@ -207,7 +207,12 @@ final class TokenCommand implements Callable<Integer> {
             Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
             SecretFile.makePrivate(copy, renewed.toString());
             Files.writeString(copy, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+            boolean wasShared = !Files.getPosixFilePermissions(file).equals(Files.getPosixFilePermissions(copy));
             Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+            if (wasShared) {
+                stdio.printError("now only its owner can read " + renewed
+                        + "; if a program of another user needs it, give it that user's group and the mode 640");
+            }
         } catch (IOException e) {
             throw new IOException("cannot write " + renewed + ": " + CredentialFiles.reason(e), e);
         }

@@ -38,6 +38,9 @@ class TokenCommandTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(Cli.run("token", "--renew=" + file, "--secret-file=" + secret)
                         .err())
+                .contains("only its owner can read " + file, "640");
+        assertThat(Cli.run("token", "--renew=" + file, "--secret-file=" + secret)
+                        .err())
                 .isEmpty();
         assertThat(Token.read(file).id()).isEqualTo(token.id());
         assertThat(Token.read(file).trust().keys()).hasSize(2);
