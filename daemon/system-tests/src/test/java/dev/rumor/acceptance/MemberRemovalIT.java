@@ -48,7 +48,7 @@ class MemberRemovalIT {
         n1.start().awaitReady();
         assertThat(run(n1, 1, "evict", "n3", "--yes"))
                 .containsExactly("rumor: this node cannot reach a majority of the members, so it removes 'n3' only if "
-                        + "you force it");
+                        + "you force it (--force)");
         n2.start().awaitReady();
 
         broadcast(n1, "not stored by n3");

@@ -344,6 +344,6 @@ public final class Presence implements Timed {
                 : new Rejection(
                         Kind.NOT_READY,
                         "this node cannot reach a majority of the members, so it removes '" + event.name()
-                                + "' only if you force it");
+                                + "' only if you force it (--force)");
     }
 }
