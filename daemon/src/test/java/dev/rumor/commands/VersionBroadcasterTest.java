@@ -72,7 +72,9 @@ class VersionBroadcasterTest {
         startAll(3, Map.of("retain-bytes", "0B", "retain-hard", "0B"));
         versions.start(nodes, INTERVAL);
         await().until(() -> lines().size() >= 3);
-        assertThat(lines()).allMatch(line -> line.matches("version [0-9]+ was refused by n[123]: the request needs .*--retain-hard.*"));
+        assertThat(lines())
+                .allMatch(line ->
+                        line.matches("version [0-9]+ was refused by n[123]: the request needs .*--retain-hard.*"));
     }
 
     @Test

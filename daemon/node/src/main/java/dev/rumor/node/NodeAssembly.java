@@ -1,6 +1,5 @@
 package dev.rumor.node;
 
-import dev.rumor.keys.replica.PurgeSteps;
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.broadcasts.consumers.ConsumersFeature;
@@ -13,6 +12,7 @@ import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.jobs.JobsFeature;
 import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.keys.replica.OwnLineage;
+import dev.rumor.keys.replica.PurgeSteps;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.requests.NodeRequests;
@@ -154,7 +154,8 @@ final class NodeAssembly {
         return new MemberQueries(new LoopQueryHost(host.node(), host::send, host.loop(), signatures));
     }
 
-    private KeysFeature newKeys(Event.Started started, LocalRollouts rollouts, MemberQueries queries) throws IOException {
+    private KeysFeature newKeys(Event.Started started, LocalRollouts rollouts, MemberQueries queries)
+            throws IOException {
         var toHost = new KeysFeature.ToHost(host, rollouts, security != null);
         KeyValues keys = new KeyValues(
                 options.keys(), started, host.store(), host.subscriptions(), host.requests(), host.loop(), toHost);

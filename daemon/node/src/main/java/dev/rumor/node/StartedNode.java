@@ -22,7 +22,6 @@ import dev.rumor.storage.migration.DirectoryMigration;
 import dev.rumor.tcp.TcpHost;
 import dev.rumor.tcp.peers.NodeSignatures;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;

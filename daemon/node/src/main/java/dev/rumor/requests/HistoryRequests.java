@@ -15,7 +15,6 @@ import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
-import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.records.RequestHandler;
@@ -26,17 +25,13 @@ import dev.rumor.keys.history.RevertPlanner;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.rollout.RolloutProgress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The requests of one client for earlier values.
 record HistoryRequests(ClientSession session, KeyRequests keys) implements History {
@@ -88,7 +83,10 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     /// @param next runs on the event loop
     private void prepare(
             Revert revert, Consumer<RevertProgress> steps, Answer<?> answer, Consumer<RevertPlanner.Planned> next) {
-        int maxPayload = Math.clamp(keys.parts().maxLogBytes() - KeyResults.MAX_WRITE_OVERHEAD_BYTES, 0, keys.parts().maxPayload());
+        int maxPayload = Math.clamp(
+                keys.parts().maxLogBytes() - KeyResults.MAX_WRITE_OVERHEAD_BYTES,
+                0,
+                keys.parts().maxPayload());
         CompletableFuture<RevertPlanner.Planned> query = query(
                 revert.key(),
                 revert.isPrefix(),
@@ -239,8 +237,11 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
                 if (failure == null) {
                     answer.succeeded(result);
                 } else {
-                    answer.failed(NodeException.of(failure).extended(ErrorCode.OUTCOME_UNKNOWN,
-                            "the purge has begun, but values may remain: ", "; to confirm it later, repeat it"));
+                    answer.failed(NodeException.of(failure)
+                            .extended(
+                                    ErrorCode.OUTCOME_UNKNOWN,
+                                    "the purge has begun, but values may remain: ",
+                                    "; to confirm it later, repeat it"));
                 }
             });
         });

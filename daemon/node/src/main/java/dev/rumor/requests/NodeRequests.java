@@ -1,6 +1,5 @@
 package dev.rumor.requests;
 
-import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.api.Authenticator;
 import dev.rumor.api.EmbeddedSession;
@@ -17,6 +16,7 @@ import dev.rumor.host.records.Subscriptions;
 import dev.rumor.jobs.JobsFeature;
 import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.keys.replica.MajorityContact;
+import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.restarts.RestartsFeature;
 import dev.rumor.rollouts.LocalRollouts;
 import dev.rumor.security.NodeSecurity;

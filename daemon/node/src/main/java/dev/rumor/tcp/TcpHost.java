@@ -136,7 +136,8 @@ public final class TcpHost implements FeatureHost {
         this.credentials =
                 Optional.ofNullable(options.security()).map(each -> new HostCredentials(each, this, connections, log));
         this.subscriptions = new Subscriptions(options.cluster(), store, loop, executor::runOnLoop);
-        this.requests = new RequestHandler(this::handle, () -> node.activeMembers(), () -> node.settings().retention(), loop);
+        this.requests = new RequestHandler(
+                this::handle, () -> node.activeMembers(), () -> node.settings().retention(), loop);
         requests.setMeasuresDelivery(options.observer()::measuresDelivery);
         this.alarm = new Alarm(loop, this::now, () -> handle(new Event.AlarmExpired()));
         this.versions = new KnownVersions(this, executor);

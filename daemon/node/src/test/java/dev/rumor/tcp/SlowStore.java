@@ -11,12 +11,10 @@ import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.storage.log.Store;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 
 /// A store that delays the confirmation of stored records until the test calls [#stopDelaying].
 final class SlowStore implements Store {

@@ -1,11 +1,10 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.text.Quantity;
-import dev.rumor.client.Purged;
 import dev.rumor.api.History;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.Purged;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
@@ -13,6 +12,7 @@ import dev.rumor.client.json.HistoryJson;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.shared.RevertTarget;
 import dev.rumor.client.text.PastTime;
+import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;

@@ -177,7 +177,8 @@ class JobProcessIT {
                 Program running = startLocal("apply", "jobs")) {
             new JobHost(host.home, secured, "--token-file=" + host.path("local/local.token"))
                     .rumor("set", prefix + "app/rate", "own");
-            await().untilAsserted(() -> assertThat(host.home.resolve("app/rate")).hasContent("own"));
+            await().untilAsserted(
+                            () -> assertThat(host.home.resolve("app/rate")).hasContent("own"));
             secured.signal("KILL");
             secured.exitCode();
             try (DaemonProcess other = new DaemonProcess(host.home, "other", port, List.of()).start()) {

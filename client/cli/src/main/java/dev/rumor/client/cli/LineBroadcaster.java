@@ -1,6 +1,5 @@
 package dev.rumor.client.cli;
 
-import java.nio.charset.StandardCharsets;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -8,6 +7,7 @@ import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.rumor.keys.replica;
 
-import dev.rumor.state.apply.Commit;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
@@ -27,6 +26,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Replica;
+import dev.rumor.state.apply.Commit;
 import dev.rumor.state.cluster.Contact;
 import dev.rumor.state.cluster.DeletionWarnings;
 import dev.rumor.state.entry.Draft;

@@ -1,7 +1,5 @@
 package dev.rumor.storage.log;
 
-import java.util.Map;
-import java.util.function.Predicate;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -14,25 +12,23 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DirectoryFormat;
-import dev.rumor.storage.Disk;
 import dev.rumor.storage.StoreObserver;
 import dev.rumor.storage.log.LogWriter.WriteRequest;
 import dev.rumor.storage.log.LogWriter.WrittenGroup;
 import dev.rumor.storage.log.RetainedSegments.TrimLimits;
 import dev.rumor.storage.log.RetainedSegments.TrimResult;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -303,7 +299,7 @@ public final class DiskStore implements Store {
                 case WriteRequest.UpdateState update -> update.onDurable().run();
                 case WriteRequest.StartSegment roll -> roll.onDurable().run();
                 case WriteRequest.Wipe wipe -> wipe.done().complete(true);
- case WriteRequest.AppendRun _, WriteRequest.Close _ -> {}
+                case WriteRequest.AppendRun _, WriteRequest.Close _ -> {}
             }
         }
     }

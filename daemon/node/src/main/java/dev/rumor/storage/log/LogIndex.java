@@ -1,6 +1,5 @@
 package dev.rumor.storage.log;
 
-import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;

@@ -1,7 +1,5 @@
 package dev.rumor.storage.log;
 
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.DiskFault;
@@ -14,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;

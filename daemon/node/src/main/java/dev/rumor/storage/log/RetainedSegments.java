@@ -64,9 +64,8 @@ final class RetainedSegments {
         long bytes = Segment.totalCost(segments.values());
         List<Segment> result = new ArrayList<>();
         for (Segment segment : segments.values()) {
-            boolean exceedsLimits = bytes > limits.maxBytes
-                    || segment.isOlderThan(limits.oldestMillis)
-                    || segment.cost() == 0;
+            boolean exceedsLimits =
+                    bytes > limits.maxBytes || segment.isOlderThan(limits.oldestMillis) || segment.cost() == 0;
             if (exceedsLimits && !required.contains(segment.number)) {
                 result.add(segment);
                 bytes -= segment.cost();

@@ -51,7 +51,8 @@ record SegmentWiper(Disk disk) {
     ///
     /// @param runs a part of the result of [#find]
     void overwrite(Map<Long, Integer> runs) throws IOException {
-        for (long number : runs.keySet().stream().map(Segment::numberAt).distinct().toList()) {
+        for (long number :
+                runs.keySet().stream().map(Segment::numberAt).distinct().toList()) {
             try (Disk.File file = disk.open(Segment.fileName(number))) {
                 for (Map.Entry<Long, Integer> run : runs.entrySet()) {
                     if (Segment.numberAt(run.getKey()) == number) {

@@ -1,7 +1,5 @@
 package dev.rumor.storage.log;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Entry;
@@ -12,9 +10,9 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 
 /// Stores the records of a node.
 ///

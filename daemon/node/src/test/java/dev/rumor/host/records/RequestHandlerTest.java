@@ -2,7 +2,6 @@ package dev.rumor.host.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.protocol.Settings;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Wait;
@@ -10,6 +9,7 @@ import dev.rumor.host.Callback;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
+import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
@@ -33,7 +33,8 @@ class RequestHandlerTest {
     private final List<Event> events = new ArrayList<>();
     private final List<String> results = new ArrayList<>();
     private int activeMembers = 3;
-    private final RequestHandler requests = new RequestHandler(this::handle, () -> activeMembers, () -> Settings.Retention.DEFAULT, loop.eventLoop());
+    private final RequestHandler requests =
+            new RequestHandler(this::handle, () -> activeMembers, () -> Settings.Retention.DEFAULT, loop.eventLoop());
     private long lastRecord;
 
     @BeforeEach

@@ -92,11 +92,13 @@ class DiskStoreTest {
         try (TestStore store = TestStore.create(disk)) {
             store.appendAndWait(run(A, 1, 3), secret, run(B, 4, 6));
             store.trim(1 << 20, 0, new Removable(B, 3, true));
-            assertThat(FaultyDisk.indexOf(disk.bytes(Segment.fileName(1)), secret.bytes())).isPositive();
+            assertThat(FaultyDisk.indexOf(disk.bytes(Segment.fileName(1)), secret.bytes()))
+                    .isPositive();
             assertThat(store.wipe(_ -> true)).isTrue();
         }
         disk.crash(new Random(1));
-        assertThat(FaultyDisk.indexOf(disk.bytes(Segment.fileName(1)), secret.bytes())).isNegative();
+        assertThat(FaultyDisk.indexOf(disk.bytes(Segment.fileName(1)), secret.bytes()))
+                .isNegative();
         try (LogLines log = new LogLines();
                 TestStore store = TestStore.open(disk)) {
             assertThat(log.all()).isEmpty();

@@ -2,8 +2,6 @@ package dev.rumor.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.Predicate;
-import java.util.concurrent.CompletableFuture;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -22,11 +20,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// An open [DiskStore]. The thread of the test is its event loop.
 public final class TestStore implements AutoCloseable {

@@ -32,7 +32,6 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
-import dev.rumor.client.Purged;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;

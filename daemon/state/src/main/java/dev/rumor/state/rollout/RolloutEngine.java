@@ -149,8 +149,7 @@ public final class RolloutEngine {
     /// Whether the map still has a rollout of this key that a purge deletes once it has ended.
     public boolean hasPurgedPlan(String key) {
         return index.all().stream()
-                .anyMatch(each ->
-                        each.definition.requestedKeys().contains(key) && index.isPurged(each));
+                .anyMatch(each -> each.definition.requestedKeys().contains(key) && index.isPurged(each));
     }
 
     public StagedValues staged() {

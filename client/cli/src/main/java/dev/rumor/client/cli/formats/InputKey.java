@@ -2,10 +2,10 @@ package dev.rumor.client.cli.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.Status;
-import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.Status;
+import dev.rumor.client.internal.KeyResults;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
@@ -101,10 +101,12 @@ public record InputKey(KeyChange change, int line, @Nullable String writer, long
         if (!isPrintableAscii(key()) && (key().chars().anyMatch(Character::isISOControl) || !isUnicode(key()))) {
             throw invalid("contains a control character or invalid Unicode");
         }
-        long maxValueBytes = Math.max(0, Math.min(limits.maxPayload(), limits.retainHard() - KeyResults.MAX_WRITE_OVERHEAD_BYTES));
+        long maxValueBytes =
+                Math.max(0, Math.min(limits.maxPayload(), limits.retainHard() - KeyResults.MAX_WRITE_OVERHEAD_BYTES));
         if (valueBytes() > maxValueBytes) {
             throw invalid("has a value of " + Quantity.number(valueBytes()) + " bytes, and the limit is "
-                    + Quantity.number(maxValueBytes) + (maxValueBytes < limits.maxPayload() ? " (--retain-hard)" : " (--max-payload)"));
+                    + Quantity.number(maxValueBytes)
+                    + (maxValueBytes < limits.maxPayload() ? " (--retain-hard)" : " (--max-payload)"));
         }
         if (change.ttl().compareTo(Duration.ofDays(Quantity.MAX_TTL_DAYS)) > 0) {
             throw invalid("must expire within " + Quantity.number(Quantity.MAX_TTL_DAYS) + " days");
