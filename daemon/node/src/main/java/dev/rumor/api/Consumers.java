@@ -24,7 +24,7 @@ public interface Consumers {
     CompletableFuture<ConsumerStream> open(ConsumerOptions options, ConsumerConnection connection);
 
     /// Fails if a handler cannot trust these origins. [#open] includes this check.
-    CompletableFuture<Void> checkOrigins(TrustedOrigins origins);
+    CompletableFuture<Boolean> checkOrigins(TrustedOrigins origins);
 
     /// See `keys` of `ReadReply` in client.proto.
     CompletableFuture<List<String>> keysOf(RecordBatch batch);

@@ -110,10 +110,10 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     }
 
     @Override
-    public CompletableFuture<Void> checkOrigins(TrustedOrigins origins) {
+    public CompletableFuture<Boolean> checkOrigins(TrustedOrigins origins) {
         return session.start(answer -> answer.runOnLoop(() -> {
             trust().check(origins);
-            answer.succeeded(null);
+            answer.succeeded(true);
         }));
     }
 
