@@ -15,6 +15,10 @@ await open(`${url}#/key?name=rate`, { unavailablePath: "/v1/keys/rate" }, async 
   await press(page, "Edit");
   await page.fill("textarea", "mine");
   await press(page, "Review");
+  await page.route(/v1\/status$/, route => route.fulfill({ json: { isolated: false } }), { times: 1 });
+  await press(page, "Save");
+  await shows(page, "[role=alert]", "a condition needs current keys");
+  assert.equal(await stored(), "100", "a node that only catches up keeps the condition");
   await api("PUT", "theirs");
   await press(page, "Save");
   await shows(page, "[role=alert]", "Conflict");

@@ -20,9 +20,12 @@ async function requireBase({ key, base }) {
   if ((await readEntry(key, { stable: true }))?.id !== base?.id) throw Object.assign(new Error("The key has changed."), { status: 412 });
 }
 
-// A node without a majority refuses each condition, but an operator must still be able to write there.
+const isCutOff = () => call("v1/status").then(status => status.isolated || "out_of_contact_ms" in status);
+
+// A node without a majority refuses each condition, but an operator must still be able to write there. A node that
+// only catches up may be about to receive a newer value.
 const ifUnchanged = (draft, send, condition) => send(condition).catch(async error => {
-  if (error.code !== "not_ready") throw error;
+  if (error.code !== "not_ready" || !await isCutOff()) throw error;
   await requireBase(draft);
   return send({});
 });
