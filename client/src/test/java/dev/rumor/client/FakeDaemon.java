@@ -106,7 +106,9 @@ public final class FakeDaemon implements AutoCloseable {
                         ClientReply.newBuilder()
                                 .setStatus(StatusReply.newBuilder()
                                         .setHealth(HealthReport.newBuilder().setSynchronised(true))
-                                        .setLimits(Limits.newBuilder().setMaxPayload(maxPayload)))));
+                                        .setLimits(Limits.newBuilder()
+                                                .setMaxPayload(maxPayload)
+                                                .setRetainHard(512 << 20)))));
     }
 
     public static FakeDaemon start() {

@@ -81,7 +81,9 @@ public final class FakeKeys {
                                 .setStatus(StatusReply.newBuilder()
                                         .setHealth(HealthReport.newBuilder().setSynchronised(true))
                                         .setName("n1")
-                                        .setLimits(Limits.newBuilder().setMaxPayload(1 << 20)))));
+                                        .setLimits(Limits.newBuilder()
+                                                .setMaxPayload(1 << 20)
+                                                .setRetainHard(512 << 20)))));
     }
 
     /// The next watch receives these events, and then it ends.
