@@ -198,12 +198,16 @@ final class OutputNames {
         run("restore --data-dir", "restore", "keys.backup", "--data-dir=restored", "--json");
     }
 
-    /// The fields of a finding come from the OpenAPI document, because a finding would fail the command.
+    /// The fields of a finding come from the OpenAPI document, because a finding would fail the command. Nothing is
+    /// restored here, and the command of 0.7 does not know that kind.
     private void useDoctor() {
         command(
                 n1,
                 "doctor",
-                Finding.KINDS.stream().map(kind -> "--ignore=" + kind).toArray(String[]::new));
+                Finding.KINDS.stream()
+                        .filter(kind -> !kind.equals("restore"))
+                        .map(kind -> "--ignore=" + kind)
+                        .toArray(String[]::new));
         request("GET /v1/doctor", "");
     }
 
