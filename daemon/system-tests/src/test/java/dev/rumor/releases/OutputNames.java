@@ -263,9 +263,15 @@ final class OutputNames {
         request("GET /v1/usage/ID", "", "deployed");
         String body = "{\"changes\":[{\"key\":\"deployed\",\"value\":\"2\"}],\"allow_untested\":true}";
         addResponse("POST /v1/deployments", n1.send("POST", "/v1/deployments?dry_run", body, BodyHandlers.ofString()));
-        command(n1, "deploy --dry-run", file("keys.env"), "--allow-untested", "--show-values");
-        String start = "deploy keys.env --allow-untested --soak=1ms --approve-after=1 --show-values --json --node="
-                + n1.address();
+        // The command of 0.7 always prints the values.
+        List<String> input = new ArrayList<>(List.of(file("keys.env"), "--allow-untested"));
+        String values = release.equals(Release.CURRENT) ? " --show-values" : "";
+        if (!values.isEmpty()) {
+            input.add(values.strip());
+        }
+        command(n1, "deploy --dry-run", input.toArray(String[]::new));
+        String start =
+                "deploy keys.env --allow-untested --soak=1ms --approve-after=1 --json --node=" + n1.address() + values;
         try (Program deploy = release.start(directory, Map.of(), List.of(start.split(" ")))) {
             await("a deployment that needs an approval").until(() -> hasLine(deploy, "\"awaits_approval\":true"));
             JsonNode plan = parse(deploy.outputLines().getFirst());
