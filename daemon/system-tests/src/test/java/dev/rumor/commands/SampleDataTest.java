@@ -232,7 +232,9 @@ class SampleDataTest extends SampleCluster {
         for (String name : NAMES) {
             settings.put("tag", "zone=z" + NAMES.indexOf(name));
             Rumor node = start(name);
-            assertSameFields(print(node, "read", "--json", "--topic=kept"), expected("read.jsonl"));
+            // The node erases the values that the purges of 0.3 have left in its log. A read at that moment has a gap.
+            await().untilAsserted(() ->
+                    assertSameFields(print(node, "read", "--json", "--topic=kept"), expected("read.jsonl")));
             if (!name.equals("n3")) {
                 assertThat(node.versions().cluster())
                         .as("n3 is still a member of 0.3")
