@@ -60,7 +60,10 @@ class DirectoryIdentityTest extends SecuredNodes {
         restarted.close();
 
         try (StoppedNode stopped = StoppedNode.open(file("clone"))) {
-            assertThat(stopped.createIdentity("n3").resolve("identity.key")).exists();
+            assertThat(stopped.createIdentity("n3").toFile().list())
+                    .contains("keys.db")
+                    .doesNotContain("identity.key");
+            assertThat(file("clone").resolve("identity.key")).doesNotExist();
             assertThat(file("clone").resolve("access-statements")).doesNotExist();
         }
         Rumor n3 = start("n3", "clone", joining);
