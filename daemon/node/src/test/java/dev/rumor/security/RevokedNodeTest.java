@@ -126,16 +126,20 @@ class RevokedNodeTest extends GrantingNodes {
         Rumor n3 = join("n3", n1);
         awaitLinks(n1, n2, n3);
         n2.close();
+        // A running n3 would receive its own revocation, and pass it on. A thief would withhold it.
+        n3.close();
         assertThat(revoke(n1).missing()).containsOnlyKeys("n2");
         n1.close();
 
-        Rumor returned = start("n2", "seeds", "" + n3.address());
+        Rumor stolen = start("n3");
+        Rumor returned = start("n2", "seeds", "" + stolen.address());
         eventually(() -> returned.status().connected() == 1);
+        assertThat(security(returned).revokedNodes()).isEmpty();
         Rumor restarted = start("n1", "seeds", "" + returned.address());
 
         eventually(() -> names(returned).equals(List.of("n1", "n2")));
         awaitLinks(restarted, returned);
-        assertShutOut(n3, returned);
+        assertShutOut(stolen, returned);
         assertThat(revoke(restarted).isComplete()).isTrue();
     }
 
