@@ -1,13 +1,10 @@
 package dev.rumor.node;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import dev.rumor.node.NameSource.Kind;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.storage.DataDirectory;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 /// Chooses the data directory of a node without `--data-dir`, so that a renamed host keeps its data.
 ///
 /// A directory with another name can also belong to another daemon, to a host with the same home directory, or to the
-/// original of a clone. So each one notes in a file where its name comes from.
+/// original of a clone. So each one has a [NameSource].
 ///
 /// @param cluster contains one data directory for each name
 /// @param chosen the setting `name`
@@ -26,22 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record DefaultDirectory(Path cluster, String host, Optional<String> chosen, boolean joins, boolean isTransient) {
 
-    static final String FILE = "name-source";
-
-    private static final String CHOSEN = "option";
-    private static final String OF_HOST = "host ";
-    private static final String JOINED = " joined";
     private static final int MAX_LISTED = 10;
-
-    private enum Source {
-        /// The directory was created for a `--name`.
-        OPTION,
-        THIS_HOST,
-        /// Another machine has created the directory, or it is a copy.
-        OTHER_HOST,
-        /// For example, no release after 0.7 has opened it.
-        UNKNOWN
-    }
 
     static DefaultDirectory of(ConfigSources sources) {
         return new DefaultDirectory(
@@ -105,14 +87,15 @@ record DefaultDirectory(Path cluster, String host, Optional<String> chosen, bool
 
     /// A package starts the daemon before the host has its name and its seeds. Many hosts would keep the same name.
     private boolean isFormer(Path other) {
-        return source(other) == Source.THIS_HOST
-                && (!joins || !DataDirectory.isInUse(other) && (read(other).endsWith(JOINED) || hasKeys(other)));
+        NameSource source = NameSource.read(other);
+        return source.kind() == Kind.THIS_HOST
+                && (!joins || !DataDirectory.isInUse(other) && (source.hasJoined() || hasKeys(other)));
     }
 
     /// A clone with seeds becomes a new member, and copies the keys of its cluster.
     private boolean mayBeFormer(Path other) {
         return chosen.isEmpty()
-                && switch (source(other)) {
+                && switch (NameSource.read(other).kind()) {
                     case OPTION, THIS_HOST -> false;
                     case OTHER_HOST -> !joins && !DataDirectory.isInUse(other) && hasKeys(other);
                     case UNKNOWN -> !DataDirectory.isInUse(other) && (!joins || hasKeys(other));
@@ -137,50 +120,12 @@ record DefaultDirectory(Path cluster, String host, Optional<String> chosen, bool
 
     /// A copy keeps the note of its original.
     private void note(DataDirectory directory, boolean isNew) {
-        Path path = directory.path();
-        Source source = source(path);
-        String ofHost = identity(path) + (joins ? JOINED : "");
-        String text = source == Source.THIS_HOST || isNamedAfterHost() ? ofHost : CHOSEN;
-        boolean isKnown = source == Source.THIS_HOST || source == Source.UNKNOWN && (isNew || isNamedAfterHost());
-        try {
-            if (isKnown && !text.equals(read(path))) {
-                directory.disk().replace(FILE, (text + "\n").getBytes(ISO_8859_1));
-            }
-        } catch (IOException failed) {
-            // A daemon must start on a full disk. Without the file, a renamed host refuses to start.
-        }
-    }
-
-    private static Source source(Path directory) {
-        String text = read(directory);
-        if (text.replace(JOINED, "").equals(identity(directory))) {
-            return Source.THIS_HOST;
-        }
-        return text.equals(CHOSEN)
-                ? Source.OPTION
-                : text.matches(OF_HOST + "\\d+ \\d+( joined)?") ? Source.OTHER_HOST : Source.UNKNOWN;
-    }
-
-    /// The clone of a disk has another machine id, and a copy of the files has another inode. The id is confidential.
-    private static String identity(Path directory) {
-        int machine = readLine(Path.of("/etc/machine-id")).hashCode();
-        try {
-            long inode = (Long) Files.getAttribute(directory, "unix:ino");
-            return OF_HOST + Integer.toUnsignedString(machine) + " " + Long.toUnsignedString(inode);
-        } catch (IOException unknown) {
-            return OF_HOST;
-        }
-    }
-
-    private static String read(Path directory) {
-        return readLine(directory.resolve(FILE));
-    }
-
-    private static String readLine(Path file) {
-        try (InputStream content = Files.newInputStream(file)) {
-            return new String(content.readNBytes(128), ISO_8859_1).strip();
-        } catch (IOException absent) {
-            return "";
+        NameSource saved = NameSource.read(directory.path());
+        boolean isUnknown = saved.kind() == Kind.UNKNOWN;
+        if (saved.kind() == Kind.THIS_HOST ? saved.hasJoined() != joins : isUnknown && isNamedAfterHost()) {
+            new NameSource(Kind.THIS_HOST, joins).write(directory);
+        } else if (isUnknown && isNew) {
+            new NameSource(Kind.OPTION, false).write(directory);
         }
     }
 }

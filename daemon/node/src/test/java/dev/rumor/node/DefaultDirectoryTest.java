@@ -48,7 +48,7 @@ class DefaultDirectoryTest {
     }
 
     private void note(String name, String text) throws IOException {
-        Files.writeString(cluster().resolve(name).resolve(DefaultDirectory.FILE), text);
+        Files.writeString(cluster().resolve(name).resolve(NameSource.FILE), text);
     }
 
     @ParameterizedTest
@@ -96,7 +96,7 @@ class DefaultDirectoryTest {
     void aCopyOfTheFilesIsAClone() throws IOException {
         start(host("image", true));
         Path copy = Files.createDirectories(state.resolve("copy/image"));
-        for (String file : new String[] {"node", DefaultDirectory.FILE}) {
+        for (String file : new String[] {"node", NameSource.FILE}) {
             Files.copy(cluster().resolve("image").resolve(file), copy.resolve(file));
         }
 
