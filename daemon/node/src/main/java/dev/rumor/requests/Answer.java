@@ -47,6 +47,11 @@ final class Answer<T> extends CompletableFuture<T> implements Callback<T> {
         }
     }
 
+    /// A timer of the event loop would end with the node, and leave the request open.
+    void runOnLoopAfter(long millis, Runnable step) {
+        delayedExecutor(millis, TimeUnit.MILLISECONDS).execute(() -> runOnLoop(step));
+    }
+
     /// Call this method on the event loop.
     void onCancel(Runnable task) {
         stopWaiting = task;

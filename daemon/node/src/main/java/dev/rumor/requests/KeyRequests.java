@@ -37,7 +37,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -414,8 +413,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
                 || System.nanoTime() - beganNanos >= MAX_CLUSTER_WAIT.toNanos()) {
             throw parts.majority().refusal();
         } else {
-            CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS)
-                    .execute(() -> answer.runOnLoop(() -> whenCurrent(beganNanos, answer, action)));
+            answer.runOnLoopAfter(50, () -> whenCurrent(beganNanos, answer, action));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.rumor.keys.replica.PurgeSteps.Result;
 import dev.rumor.keys.replica.PurgeSteps.Step;
 import dev.rumor.keys.replica.PurgeSteps.Task;
 import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.cluster.NameList;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.protocol.version.ClusterVersion;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -80,7 +80,8 @@ final class PurgeRequest {
         if (!unknown.isEmpty() && (!hasValues || !deletesBroadcasts && wait.quorum() == Wait.Quorum.ALL)) {
             throw refusal(
                     ErrorCode.NOT_READY,
-                    some(unknown) + " could not read the record log in time; check the disk, or raise --within");
+                    NameList.first(MAX_NAMES, unknown)
+                            + " could not read the record log in time; check the disk, or raise --within");
         } else if (!hasValues) {
             refuseIfPointless();
         }
@@ -91,8 +92,8 @@ final class PurgeRequest {
         if (!blocked.isEmpty() && !deletesBroadcasts) {
             throw refusal(
                     ErrorCode.CONDITION_FAILED,
-                    "the values follow broadcasts in the record log of " + some(blocked) + "; to delete these"
-                            + " broadcasts too, even if a reader lacks them, add " + OPTION);
+                    "the values follow broadcasts in the record log of " + NameList.first(MAX_NAMES, blocked)
+                            + "; to delete these" + " broadcasts too, even if a reader lacks them, add " + OPTION);
         }
     }
 
@@ -161,7 +162,8 @@ final class PurgeRequest {
                         throw new NodeException(
                                 ErrorCode.OUTCOME_UNKNOWN,
                                 "only " + (members.size() - reasons.size()) + " of " + required(members.size())
-                                        + " members have confirmed it" + (causes.isEmpty() ? "" : ": " + some(causes)));
+                                        + " members have confirmed it"
+                                        + (causes.isEmpty() ? "" : ": " + NameList.first(MAX_NAMES, causes)));
                     }
                     List<String> places = reasons.keySet().stream()
                             .map(name -> "member " + name)
@@ -201,11 +203,6 @@ final class PurgeRequest {
                 && !ClusterVersion.supportedBy(member.member().software()).isBefore(ClusterVersion.V0_8);
     }
 
-    private static String some(List<String> all) {
-        String first = all.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
-        return all.size() > MAX_NAMES ? first + ", and " + (all.size() - MAX_NAMES) + " more" : first;
-    }
-
     /// Asks until each member that can answer has a result. Each step gets a third of the time, so that a member that
     /// hangs does not keep the others from the next step.
     private void poll(Task task, Map<String, Result> results, Answer<?> answer, Consumer<Map<String, Result>> next) {
@@ -219,8 +216,6 @@ final class PurgeRequest {
         }
         queries.ask(new TypedQuestion<>(
                 Question.Topic.PURGE, awaited::contains, task::encode, Result::decode, results::put, () -> {}));
-        // A timer of the event loop would end with the node, and leave the request open.
-        CompletableFuture.delayedExecutor(Math.clamp(millis / 8, 20, 1_000), TimeUnit.MILLISECONDS)
-                .execute(() -> answer.runOnLoop(() -> poll(task, results, answer, next)));
+        answer.runOnLoopAfter(Math.clamp(millis / 8, 20, 1_000), () -> poll(task, results, answer, next));
     }
 }
