@@ -72,7 +72,7 @@ public class SecurityFuzzTest {
                     "fields of the first frames",
                     PeerFrame.getDefaultInstance(),
                     SecurityFuzzTest::handshakeFields,
-                    encode(new HandshakeFields(ORIGIN, new Lineage(1_000, ORIGIN, false, false, "restore"))));
+                    encode(new HandshakeFields(ORIGIN, new Lineage(1_000, ORIGIN, false, false, "restore", true))));
 
     private static final FuzzTarget ADMISSIONS =
             new FuzzTarget(200).binary("admission", SecurityFuzzTest::admit, ADMISSION.getLast());

@@ -7,6 +7,14 @@ import dev.rumor.wire.peers.Lineage;
 /// The [Lineage] of this node, for the handshakes with its peers. Call the methods on the event loop.
 public interface HostedLineage {
 
+    /// Explains to the operator why two nodes stay apart.
+    record Explanation(String problem, String remedy) {
+
+        public String text() {
+            return problem + "; " + remedy;
+        }
+    }
+
     Lineage current(KnownMembers known);
 
     /// Whether this node still expects to find its cluster through its own seeds.
@@ -24,7 +32,7 @@ public interface HostedLineage {
     /// Notes that this node and a peer stay apart because of a restore.
     ///
     /// @param wasSought whether this node has dialled the peer as its seed or as its member
-    void refused(String name, Lineage peer, boolean wasSought, String reason);
+    void refused(String name, Lineage peer, boolean wasSought, Explanation reason);
 
     /// Whether a restored cluster answers in place of a seed or a member, so that this node is an old host.
     boolean isReplaced();

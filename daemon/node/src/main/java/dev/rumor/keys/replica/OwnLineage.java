@@ -60,7 +60,7 @@ public final class OwnLineage implements HostedLineage {
     @Override
     public Lineage current(KnownMembers known) {
         boolean isFree = isEmpty() || !hasChosen && !knowsOthers(known);
-        return new Lineage(mark.millis(), founder(known), isFree, isEmpty(), mergedRestore);
+        return new Lineage(mark.millis(), founder(known), isFree, isEmpty(), mergedRestore, false);
     }
 
     private boolean isEmpty() {
@@ -103,7 +103,7 @@ public final class OwnLineage implements HostedLineage {
     }
 
     @Override
-    public void refused(String name, Lineage peer, boolean wasSought, String reason) {
+    public void refused(String name, Lineage peer, boolean wasSought, Explanation reason) {
         Kind ofOldSide = wasSought ? Kind.REPLACED : Kind.RESTORED_PEER;
         keys.restoreRefusals().add(name, mark.millis() > peer.restoredMillis() ? Kind.OLD_PEER : ofOldSide, reason);
     }

@@ -3,6 +3,7 @@ package dev.rumor.keys.replica;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.client.internal.DiagnosisResults;
+import dev.rumor.host.feature.HostedLineage.Explanation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ public final class RestoreRefusals {
         REPLACED
     }
 
-    private record Refusal(String peer, Kind kind, String reason, long sinceMillis, long lastNanos) {}
+    private record Refusal(String peer, Kind kind, Explanation reason, long sinceMillis, long lastNanos) {}
 
     /// A refused node dials again after about 30 seconds at the latest.
     private static final long KEEP_NANOS = Duration.ofSeconds(75).toNanos();
@@ -38,7 +39,7 @@ public final class RestoreRefusals {
         this.nanos = nanos;
     }
 
-    void add(String peer, Kind kind, String reason) {
+    void add(String peer, Kind kind, Explanation reason) {
         refusals.values().removeIf(this::hasExpired);
         Refusal last = refusals.get(peer + " " + kind);
         if (last != null || recent().filter(each -> each.kind == kind).count() < MAX_PER_KIND) {
@@ -77,9 +78,9 @@ public final class RestoreRefusals {
     public List<Finding> findings(String name, boolean isOutOfContact) {
         return recent().filter(each -> each.kind != Kind.RESTORED_PEER || isOutOfContact)
                 .map(each -> {
-                    String[] parts = each.reason.split("; ", 2);
                     Severity severity = each.kind == Kind.OLD_PEER ? Severity.WARNING : Severity.CRITICAL;
-                    return DiagnosisResults.finding(severity, "restore", name, parts[0], parts[1]);
+                    return DiagnosisResults.finding(
+                            severity, "restore", name, each.reason.problem(), each.reason.remedy());
                 })
                 .distinct()
                 .toList();

@@ -47,6 +47,9 @@ public final class PeerConnection {
     /// Whether this node has found its cluster during the handshake, so that the peer may still take it for empty.
     boolean precedesChoice;
 
+    /// Whether the peer has failed the [RestoreCheck] of this node.
+    boolean isKeptApart;
+
     /// Whether the peer has requested an [AddressProbe].
     boolean isProbed;
 

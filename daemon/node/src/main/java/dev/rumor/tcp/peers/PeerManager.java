@@ -371,6 +371,7 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         return new HandshakeFields(
                 connection.expected,
                 own.map(each -> host.lineage().isReplaced() ? each.asEmpty() : each)
+                        .map(each -> connection.isKeptApart ? each.asRefusing() : each)
                         .orElse(null));
     }
 
@@ -388,7 +389,7 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
             case Message.DirectoryQuery query
             when query.cluster().equals(options.cluster()) -> checkLineage(connection, query.origin(), check);
             case Message.Refusal refusal
-            when refusal.text().contains(RestoreCheck.OPTION) -> noteRefusal(connection, refusal.name(), check);
+            when connection.lineage.refuses() -> noteRefusal(connection, refusal.name(), check);
             default -> {}
         }
         return !connection.isClosing();
@@ -409,6 +410,7 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
             if (isUndecided) {
                 close(connection, "this node does not know its cluster yet");
             } else {
+                connection.isKeptApart = true;
                 refuseLineage(connection, noteRefusal(connection, peer.name(), check));
             }
         } else if (connection.lineage.isFree()
@@ -423,11 +425,11 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
     }
 
     private String noteRefusal(PeerConnection connection, String name, RestoreCheck check) {
-        String why = check.explain(options.name(), name, connection.lineage);
+        HostedLineage.Explanation why = check.explain(options.name(), name, connection.lineage);
         boolean wasSought = connection.target != null
                 && (connection.expected == null || connection.expected.name().equals(name));
         host.lineage().refused(name, connection.lineage, wasSought, why);
-        return why;
+        return why.text();
     }
 
     private void refuseLineage(PeerConnection connection, String why) {

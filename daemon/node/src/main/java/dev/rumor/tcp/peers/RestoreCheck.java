@@ -1,5 +1,6 @@
 package dev.rumor.tcp.peers;
 
+import dev.rumor.host.feature.HostedLineage.Explanation;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.storage.RestoreMark;
 import dev.rumor.wire.peers.Lineage;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.NullMarked;
 /// @param isWriter whether the keys of this node include writes of an origin
 @NullMarked
 record RestoreCheck(Lineage own, Predicate<Origin> isKnown, Predicate<Origin> isWriter) {
-
-    static final String OPTION = "--merge-restored";
 
     /// @param mayJoin whether this node, if it is free, may choose the cluster of this peer
     boolean allows(Origin peer, Lineage other, boolean mayJoin) {
@@ -42,13 +41,14 @@ record RestoreCheck(Lineage own, Predicate<Origin> isKnown, Predicate<Origin> is
         return RestoreMark.name(own.restoredMillis() ^ other.restoredMillis());
     }
 
-    /// The reason for a refusal, and after the first semicolon its remedies.
-    String explain(String ownName, String peerName, Lineage other) {
+    Explanation explain(String ownName, String peerName, Lineage other) {
         boolean isRestored = own.restoredMillis() > other.restoredMillis();
-        return "the cluster of '" + (isRestored ? ownName : peerName) + "' was restored from a backup at "
-                + Instant.ofEpochMilli(Math.max(own.restoredMillis(), other.restoredMillis())) + ", and '"
-                + (isRestored ? peerName : ownName) + "' does not belong to it; stop all old hosts and empty their data"
-                + " directories, or merge the keys of both sides with " + OPTION + " " + mergeName(other)
-                + "; if the restore is only a rehearsal, keep the data, and correct --seeds";
+        return new Explanation(
+                "the cluster of '" + (isRestored ? ownName : peerName) + "' was restored from a backup at "
+                        + Instant.ofEpochMilli(Math.max(own.restoredMillis(), other.restoredMillis())) + ", and '"
+                        + (isRestored ? peerName : ownName) + "' does not belong to it",
+                "stop all old hosts and empty their data directories, or merge the keys of both sides with"
+                        + " --merge-restored " + mergeName(other)
+                        + "; if the restore is only a rehearsal, keep the data, and correct --seeds");
     }
 }

@@ -35,7 +35,8 @@ public record HandshakeFields(
                     .setRestoredMs(lineage.restoredMillis())
                     .setJoinedMs(lineage.isFree() ? 0 : FieldChecks.MAX_MILLIS)
                     .setEmpty(lineage.isEmpty())
-                    .setMergedRestore(lineage.mergedRestore());
+                    .setMergedRestore(lineage.mergedRestore())
+                    .setRefuses(lineage.refuses());
             if (lineage.founder() != null) {
                 frame.getLineageBuilder().setFounder(encode(lineage.founder()));
             }
@@ -68,7 +69,8 @@ public record HandshakeFields(
                 lineage.getRestoredMs() == 0 ? null : decode(lineage.getFounder()),
                 checkRange("a time", lineage.getJoinedMs(), 0, FieldChecks.MAX_MILLIS) == 0,
                 lineage.getEmpty(),
-                lineage.getMergedRestore());
+                lineage.getMergedRestore(),
+                lineage.getRefuses());
     }
 
     private static Origin decode(dev.rumor.proto.peer.v2.Origin origin) {

@@ -9,12 +9,21 @@ import org.jspecify.annotations.Nullable;
 /// @param isFree whether the node can still choose its cluster
 @NullMarked
 public record Lineage(
-        long restoredMillis, @Nullable Origin founder, boolean isFree, boolean isEmpty, String mergedRestore) {
+        long restoredMillis,
+        @Nullable Origin founder,
+        boolean isFree,
+        boolean isEmpty,
+        String mergedRestore,
+        boolean refuses) {
 
     /// Stands for a peer that states none.
-    public static final Lineage ORIGINAL = new Lineage(0, null, false, false, "");
+    public static final Lineage ORIGINAL = new Lineage(0, null, false, false, "", false);
 
     public Lineage asEmpty() {
-        return new Lineage(restoredMillis, founder, isFree, true, mergedRestore);
+        return new Lineage(restoredMillis, founder, isFree, true, mergedRestore, refuses);
+    }
+
+    public Lineage asRefusing() {
+        return new Lineage(restoredMillis, founder, isFree, isEmpty, mergedRestore, true);
     }
 }

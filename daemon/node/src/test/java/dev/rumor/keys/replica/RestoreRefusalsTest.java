@@ -2,6 +2,7 @@ package dev.rumor.keys.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.host.feature.HostedLineage.Explanation;
 import dev.rumor.keys.replica.RestoreRefusals.Kind;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -14,7 +15,7 @@ class RestoreRefusalsTest {
 
     @Test
     void aHostRecoversWhenARehearsalAtItsSeedHasEnded() {
-        refusals.add("n1", Kind.REPLACED, "problem; remedy");
+        refusals.add("n1", Kind.REPLACED, new Explanation("problem", "remedy"));
         nanos += Duration.ofMinutes(1).toNanos();
         assertThat(refusals.replacedSince()).isPositive();
 
@@ -25,11 +26,12 @@ class RestoreRefusalsTest {
 
     @Test
     void manyCallersAreLimitedAndDoNotHideAReplacement() {
-        IntStream.range(0, 100).forEach(k -> refusals.add("n" + k, Kind.RESTORED_PEER, k + "; remedy"));
+        IntStream.range(0, 100)
+                .forEach(k -> refusals.add("n" + k, Kind.RESTORED_PEER, new Explanation("" + k, "remedy")));
         assertThat(refusals.findings("own", false)).isEmpty();
         assertThat(refusals.findings("own", true)).hasSize(8);
 
-        refusals.add("seed", Kind.REPLACED, "problem; remedy");
+        refusals.add("seed", Kind.REPLACED, new Explanation("problem", "remedy"));
         assertThat(refusals.findings("own", false)).hasSize(1);
     }
 }

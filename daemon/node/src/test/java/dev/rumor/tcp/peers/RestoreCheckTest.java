@@ -15,13 +15,13 @@ class RestoreCheckTest {
 
     private static Lineage lineage(String kind) {
         return switch (kind) {
-            case "restored" -> new Lineage(RESTORED, FOUNDER, false, false, "");
-            case "free" -> new Lineage(0, null, true, true, "");
-            case "consenting" -> new Lineage(0, null, false, false, RestoreMark.name(RESTORED));
+            case "restored" -> new Lineage(RESTORED, FOUNDER, false, false, "", false);
+            case "free" -> new Lineage(0, null, true, true, "", false);
+            case "consenting" -> new Lineage(0, null, false, false, RestoreMark.name(RESTORED), false);
             // Both have kept the setting of a merge with the original. The clock of the second restore was behind.
-            case "first" -> new Lineage(200, new Origin("former", 1), false, false, RestoreMark.name(200));
-            case "second" -> new Lineage(RESTORED, FOUNDER, false, false, RestoreMark.name(200));
-            case "merging" -> new Lineage(RESTORED, FOUNDER, false, false, RestoreMark.name(200 ^ RESTORED));
+            case "first" -> new Lineage(200, new Origin("former", 1), false, false, RestoreMark.name(200), false);
+            case "second" -> new Lineage(RESTORED, FOUNDER, false, false, RestoreMark.name(200), false);
+            case "merging" -> new Lineage(RESTORED, FOUNDER, false, false, RestoreMark.name(200 ^ RESTORED), false);
             default -> Lineage.ORIGINAL;
         };
     }
@@ -31,7 +31,7 @@ class RestoreCheckTest {
         # node     | peer       | knows        | writers | may join | allowed
         restored   | restored   | -            | -       | false    | true
         old        | old        | -            | -       | false    | true
-        # Each side refuses, so it does not matter who has dialled, or which release the peer runs.
+        # Both sides refuse, so neither the direction of the connection nor the release of the peer matters.
         restored   | old        | -            | -       | true     | false
         old        | restored   | -            | -       | true     | false
         first      | second     | -            | -       | true     | false
