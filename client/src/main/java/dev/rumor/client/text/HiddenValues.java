@@ -15,24 +15,24 @@ public final class HiddenValues {
     public static final String DETAILS = "the details are hidden";
 
     /// For a command whose output can end in a log.
-    public static final HiddenValues ALL = new HiddenValues(key -> true, true, DETAILS + " without --show-values");
+    public static final HiddenValues ALL = new HiddenValues(key -> true, true, " (see --show-values)");
 
     /// Stands for the key of a text that a parser has refused.
     public static final String UNKNOWN_KEY = "";
 
     private final Predicate<String> keys;
     private final boolean hidesAny;
-    private final String details;
+    private final String hint;
 
     /// @throws IllegalArgumentException as [KeyPattern#anyOf]
     public HiddenValues(List<String> patterns) {
-        this(KeyPattern.anyOf(patterns), !patterns.isEmpty(), DETAILS);
+        this(KeyPattern.anyOf(patterns), !patterns.isEmpty(), "");
     }
 
-    private HiddenValues(Predicate<String> keys, boolean hidesAny, String details) {
+    private HiddenValues(Predicate<String> keys, boolean hidesAny, String hint) {
         this.keys = keys;
         this.hidesAny = hidesAny;
-        this.details = details;
+        this.hint = hint;
     }
 
     public boolean hidesAny() {
@@ -45,17 +45,17 @@ public final class HiddenValues {
 
     /// Chooses the reason of a rollout or of a host.
     public String reason(String whole, String withoutOutput) {
-        return !hidesAny || whole.equals(withoutOutput) ? whole : withoutOutput + ": " + details;
+        return !hidesAny || whole.equals(withoutOutput) ? whole : withoutOutput + ": " + DETAILS + hint;
     }
 
     /// Chooses between a problem that can quote the value of the key, and a text that only mentions it.
     public String problem(String key, String whole) {
-        return hides(key) ? details : whole;
+        return hides(key) ? DETAILS + hint : whole;
     }
 
-    /// Chooses the message of a failure, in which the node has marked the place of the hidden details.
+    /// Chooses the message of a failure.
     public String message(String whole, String withoutValues) {
-        return withoutValues.equals(whole) ? whole : withoutValues.replace(DETAILS, details);
+        return withoutValues.equals(whole) ? whole : withoutValues + hint;
     }
 
     /// In all nested objects, replaces the value of a hidden `key` with `value_hidden`.

@@ -268,7 +268,7 @@ class ImportFormatsTest {
     @CsvSource(delimiter = '|', textBlock = """
         a.yml | k: *s3cret    | an alias (*) has no complete anchor
         a.yml | k: !s3cret x  | the tag (!) is not supported
-        a.yml | k: !s3cret!a x | invalid YAML: the details are hidden without --show-values
+        a.yml | k: !s3cret!a x | invalid YAML: the details are hidden (see --show-values)
         """)
     void anErrorQuotesTheInputOnlyOnRequest(String file, String text, String problem) throws IOException {
         assertThat(importFile(file, text).err()).contains("line 1: " + problem).doesNotContain("s3cret");
