@@ -265,14 +265,13 @@ final class OutputNames {
         addResponse("POST /v1/deployments", n1.send("POST", "/v1/deployments?dry_run", body, BodyHandlers.ofString()));
         // The command of 0.7 always prints the values.
         List<String> input = new ArrayList<>(List.of(file("keys.env"), "--allow-untested"));
-        String values = release.equals(Release.CURRENT) ? " --show-values" : "";
-        if (!values.isEmpty()) {
-            input.add(values.strip());
+        if (release.equals(Release.CURRENT)) {
+            input.add("--show-values");
         }
         command(n1, "deploy --dry-run", input.toArray(String[]::new));
-        String start =
-                "deploy keys.env --allow-untested --soak=1ms --approve-after=1 --json --node=" + n1.address() + values;
-        try (Program deploy = release.start(directory, Map.of(), List.of(start.split(" ")))) {
+        input.addFirst("deploy");
+        input.addAll(List.of("--soak=1ms", "--approve-after=1", "--json", "--node=" + n1.address()));
+        try (Program deploy = release.start(directory, Map.of(), input)) {
             await("a deployment that needs an approval").until(() -> hasLine(deploy, "\"awaits_approval\":true"));
             JsonNode plan = parse(deploy.outputLines().getFirst());
             String id = plan.at("/rollout/id").asString();

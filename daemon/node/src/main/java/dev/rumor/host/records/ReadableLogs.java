@@ -77,7 +77,7 @@ public final class ReadableLogs {
         return log == null ? number : log.availableAfter(number);
     }
 
-    /// The highest number up to this one that is neither trimmed nor lost; 0 if there is none.
+    /// Returns the number of the last readable record at or before `number`, or 0 if all are trimmed or lost.
     long availableUpTo(Origin origin, long number) {
         ReadableLog log = logs.getOrDefault(origin, new ReadableLog());
         long available = Math.min(number, log.last);
