@@ -352,6 +352,18 @@ class DeployRequestsTest {
     }
 
     @Test
+    void theHistoryStillMarksAnUndoAfterALaterWrite() {
+        write(set("marked/a", "old"));
+        client.undoRollout(complete(quick(set("marked/a", "new"))).id(), "");
+
+        write(set("marked/a", "later"));
+
+        assertThat(client.readHistory(HistoryQuery.ofPrefix("marked/")).entries())
+                .map(each -> each.value().attributes().isRevert())
+                .containsExactly(false, true, false, false);
+    }
+
+    @Test
     void anUndoDoesNotReplaceALaterWrite() {
         String id =
                 complete(quick(set("later/a", "new"), set("later/b", "new"))).id();

@@ -55,21 +55,22 @@ public record Revision(
 
     static Revision of(WriteVersion version, long millis, Change change, String topic, Attributes ofRecord) {
         List<WriteVersion> seen = change.seen().newest();
+        Attributes attributes = ofRecord.with(change.attributes()); // as in the entry of the map
         return new Revision(
                 version,
                 millis,
                 content(change.value(), Lifetime.PERMANENT),
                 change.lifetime(),
-                flagsOf(change.attributes()),
-                authorOf(topic, ofRecord),
-                messageOf(ofRecord),
-                change.attributes().rank() != null,
+                flagsOf(attributes),
+                authorOf(topic, attributes),
+                messageOf(attributes),
+                attributes.rank() != null,
                 seen.isEmpty() ? Past.CREATED : Past.REPLACED,
                 seen.isEmpty() ? change.seen().upTo() : seen.getFirst().timestamp(),
                 false,
                 false,
                 false,
-                change.attributes().isRevert());
+                attributes.isRevert());
     }
 
     static Revision of(KeyEntry entry) {
