@@ -33,11 +33,10 @@ record NameSource(Kind kind, boolean hasJoined) {
 
     static NameSource read(Path directory) {
         String text = readLine(directory.resolve(FILE));
-        String source = text.replace(JOINED, "");
-        if (source.equals(identity(directory))) {
+        if (text.replace(JOINED, "").equals(identity(directory))) {
             return new NameSource(Kind.THIS_HOST, text.endsWith(JOINED));
         }
-        Kind other = source.matches(HOST + "\\d+ \\d+") ? Kind.OTHER_HOST : Kind.UNKNOWN;
+        Kind other = text.matches(HOST + "\\d+ \\d+(" + JOINED + ")?") ? Kind.OTHER_HOST : Kind.UNKNOWN;
         return new NameSource(text.equals(OPTION) ? Kind.OPTION : other, false);
     }
 

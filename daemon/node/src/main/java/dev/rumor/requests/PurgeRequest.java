@@ -93,7 +93,7 @@ final class PurgeRequest {
             throw refusal(
                     ErrorCode.CONDITION_FAILED,
                     "the values follow broadcasts in the record log of " + NameList.first(MAX_NAMES, blocked)
-                            + "; to delete these" + " broadcasts too, even if a reader lacks them, add " + OPTION);
+                            + "; to delete these broadcasts too, even if a reader lacks them, add " + OPTION);
         }
     }
 
