@@ -68,6 +68,13 @@ public interface Consumers {
     /// Ends the findings about the failed and lost records of a consumer, with the rights and the result of [#remove].
     CompletableFuture<List<String>> dismiss(String name, String host);
 
-    /// A sidecar stops in good order, so the end of its connections is no crash. Its random id is its proof.
+    /// Asks for a lease for the newest stream of a consumer or of a watch with a name, and is a sign of life. The node
+    /// grants it when the process has confirmed all that the node has now, and refuses it after two seconds. A newer
+    /// request, or the end of the stream, cancels the future. Pass the result on to no other stream.
+    ///
+    /// @param timeMillis when the process has sent the request, on its own clock
+    CompletableFuture<Renewal> renew(long process, long timeMillis);
+
+    /// A process ends in good order, and gives up its lease. Its random id is its proof.
     CompletableFuture<Boolean> endProcess(long process);
 }

@@ -15,6 +15,9 @@ public interface NodeApi {
     /// Empty if the node does not use security. All clients then have all rights.
     Optional<Authenticator> authenticator();
 
+    /// A process of a consumer or a watch has called with credentials that are not accepted, so it still runs.
+    void processRefused(long process);
+
     /// For how long no member is connected; empty if one is, or if the node is a cluster of its own.
     Optional<Duration> outOfContact();
 

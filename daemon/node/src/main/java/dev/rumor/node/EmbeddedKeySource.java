@@ -32,7 +32,7 @@ final class EmbeddedKeySource implements ValueWatch.KeySource {
     private volatile boolean hasEnded;
 
     EmbeddedKeySource(EmbeddedSession session, String prefix, String name) {
-        long process = ClientProcess.create("", true).id();
+        ClientProcess process = ClientProcess.create("", true);
         this.session = session;
         this.opener = () -> Rumor.await(session.jobs().watch(name, prefix, process, true));
         this.watch = Rumor.await(session.jobs().watch(name, prefix, process, false));

@@ -1,5 +1,6 @@
 package dev.rumor.requests;
 
+import dev.rumor.api.Renewal;
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.Consumers;
@@ -158,6 +159,11 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     private ConsumerClient client(long process, long connection) {
         return client(new ConsumerConnection(new ClientProcess(process, "", false), connection, true), Optional::empty);
+    }
+
+    @Override
+    public CompletableFuture<Renewal> renew(long process, long timeMillis) {
+        return session.start(answer -> answer.succeeded(Renewal.refused("this node grants no leases")));
     }
 
     @Override

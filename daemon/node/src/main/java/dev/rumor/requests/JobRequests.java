@@ -58,7 +58,7 @@ record JobRequests(ClientSession session) implements Jobs {
     }
 
     @Override
-    public CompletableFuture<NamedWatch> watch(String name, String prefix, long process, boolean resumes) {
+    public CompletableFuture<NamedWatch> watch(String name, String prefix, ClientProcess process, boolean resumes) {
         return session.start(answer -> {
             Checks.parse(() -> ConsumerOptions.checkName(name, "a watch"));
             PermittedKeys.check(List.of(prefix), rights());

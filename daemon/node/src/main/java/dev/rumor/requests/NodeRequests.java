@@ -62,6 +62,9 @@ public record NodeRequests(
     }
 
     @Override
+    public void processRefused(long process) {}
+
+    @Override
     public Optional<Duration> outOfContact() {
         return keys.outOfContact();
     }

@@ -38,12 +38,12 @@ final class WatchProcess implements NamedWatch {
     private boolean isClosed;
 
     /// The gate opens first, so that the process receives no staged value without it.
-    WatchProcess(ClientSession session, String name, String prefix, long process) {
+    WatchProcess(ClientSession session, String name, String prefix, ClientProcess process) {
         this.session = session;
         this.watch = new JobWatch(name, List.of(prefix), true);
         this.prefix = prefix;
         this.cluster = session.parts.subscriptions().cursorCodec().cluster();
-        this.process = new ClientProcess(process, "", true);
+        this.process = process;
         CompletableFuture<WatcherGate> opened = session.openGate(watch, KeyScope.all(watch.prefixes()));
         if (opened.isCompletedExceptionally()) {
             throw NodeException.of(opened.exceptionNow());

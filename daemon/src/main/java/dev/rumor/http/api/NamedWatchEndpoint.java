@@ -70,7 +70,7 @@ final class NamedWatchEndpoint {
                 request, earlier.orElseGet(() -> ClientProcess.create("", true).id()));
         String prefix = request.parameter("prefix").orElse("");
         return new ApiResponse.WithStreamPlace(() -> ApiResponse.after(
-                sessions.of(request).jobs().watch(key.name(), prefix, key.process(), earlier.isPresent()),
+                sessions.of(request).jobs().watch(key.name(), prefix, new ClientProcess(key.process(), "", true), earlier.isPresent()),
                 watch -> stream(key, watch)));
     }
 
