@@ -44,6 +44,9 @@ public record Details(List<String> pairs) {
     /// The admin tokens in the member's access file. Only a member with security states them.
     public static final String ADMINS = "admins";
 
+    /// The tag of the origin for which the member has a vote; see [dev.rumor.protocol.leases.Electorate].
+    public static final String VOTER = "voter";
+
     public Details {
         pairs = List.copyOf(pairs);
     }

@@ -1,5 +1,6 @@
 package dev.rumor.protocol.node;
 
+import dev.rumor.protocol.leases.Roll;
 import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -101,6 +102,8 @@ public final class Node implements Links.Listener, Routing.Listener {
     private long publishedVersion;
     private boolean isBehind;
     private long alarm = Context.NEVER;
+    private Roll roll;
+    private int rollVersion;
 
     /// @param random the only source of random numbers
     /// @param signatures null without security
@@ -640,6 +643,24 @@ public final class Node implements Links.Listener, Routing.Listener {
     /// See [Presence#reachesMajority].
     public boolean reachesMajority() {
         return presence.reachesMajority();
+    }
+
+    /// Null while the directory has no origin.
+    public Roll roll() {
+        if (!directory.isOpen()) {
+            return null;
+        }
+        List<Member> unreachable = liveness.unreachable();
+        if (roll == null
+                || roll.unreachable() != unreachable
+                || rollVersion != membership.version()
+                || roll.self() != directory.origin()
+                || roll.version() != versions.current()) {
+            rollVersion = membership.version();
+            roll = new Roll(
+                    directory.origin(), membership.all(), unreachable, membership.removals(), versions.current());
+        }
+        return roll;
     }
 
     /// See [Fetcher#targets].

@@ -88,6 +88,9 @@ public final class Presence implements Timed {
         Member known = membership.get(directory.origin());
         joinedMillis = known == null ? context.wallMillis() : known.joinedMillis();
         boolean isActive = known == null ? !directory.hasJoined() : known.isActive();
+        if (known != null && known.details().has(Details.VOTER)) {
+            setDetail(Details.VOTER, known.details().get(Details.VOTER));
+        }
         publish(isActive);
         removeReplaced();
         nextCheck = context.now() + CHECK_NANOS;

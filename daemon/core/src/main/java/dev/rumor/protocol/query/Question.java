@@ -19,7 +19,8 @@ public interface Question {
         RESTARTS,
         DISMISS,
         EVICTION,
-        PURGE
+        PURGE,
+        LEASES
     }
 
     Topic topic();

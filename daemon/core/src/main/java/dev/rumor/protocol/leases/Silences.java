@@ -1,0 +1,63 @@
+package dev.rumor.protocol.leases;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.cluster.Member;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// Measures for how long this node has had a majority without a member. Such a member has had no majority itself.
+final class Silences {
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /// Longer than the silence that the largest failure timeout needs.
+    private static final long MEMORY_NANOS = Duration.ofHours(1).toNanos();
+
+    private final Map<Origin, Long> lastReached = new LinkedHashMap<>();
+    private Set<Origin> reached = new LinkedHashSet<>();
+    private long majoritySince = NEVER;
+    private long halfSince = NEVER;
+
+    void update(Roll roll, long now) {
+        Set<Origin> newest = new LinkedHashSet<>();
+        roll.members().forEach(each -> newest.add(each.origin()));
+        roll.unreachable().forEach(each -> newest.remove(each.origin()));
+        reached.stream().filter(each -> !newest.contains(each)).forEach(each -> lastReached.put(each, now));
+        lastReached.values().removeIf(time -> now - time > MEMORY_NANOS);
+        reached = newest;
+    }
+
+    /// @param margin see [Electorate#margin]
+    void setMargin(long margin, long now) {
+        majoritySince = margin > 0 ? Math.min(majoritySince, now) : NEVER;
+        halfSince = margin >= 0 ? Math.min(halfSince, now) : NEVER;
+    }
+
+    boolean reaches(Member member) {
+        return reaches(member.origin());
+    }
+
+    boolean reaches(Origin origin) {
+        return reached.contains(origin);
+    }
+
+    boolean hasMajority() {
+        return majoritySince != NEVER;
+    }
+
+    boolean hasMajoritySince(long time) {
+        return majoritySince <= time;
+    }
+
+    /// Half of the members are enough to show that the others have no majority.
+    boolean hasHalfSince(long time) {
+        return halfSince <= time;
+    }
+
+    boolean missesSince(Origin origin, long time) {
+        return !reaches(origin) && lastReached.getOrDefault(origin, time) <= time;
+    }
+}
