@@ -107,6 +107,12 @@ public final class Subscriptions {
         held.setHolder(holder);
     }
 
+    /// Whether following readers can get this log up to this number now: its records are stored or known to be lost,
+    /// and do not [wait for an earlier log][SenderOrder].
+    public boolean isReadable(Origin origin, long number) {
+        return number <= 0 || logs.last(origin) >= number && !order.holds(origin) || logs.isGone(origin, number);
+    }
+
     /// Whether a reader with this start would take the old records of the cluster for new ones.
     public boolean lacksNow(String from) {
         return from.equals(FROM_NOW) && !old.areKnown();
