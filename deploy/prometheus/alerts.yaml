@@ -400,6 +400,33 @@ groups:
             This host has not acted on some broadcasts. `rumor consumers` shows the lag and the last failure. Repair or
             start the program, or remove a consumer that is no longer needed.
 
+      - alert: RumorLeasesRefused
+        expr: |
+          (rate(rumor_leases_refused_total[2m]) > 0)
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} grants no leases"
+          description: >-
+            The programs on this host bypass their caches, usually because it reaches no majority. Start the absent
+            members, or remove the lost ones with `rumor evict --force`. `rumor doctor` names the cause.
+
+      # A single failure counts for five minutes, and so causes no alert.
+      - alert: RumorWaitsFailing
+        expr: |
+          (sum without (kind) (rate(rumor_waits_failed_total{kind=~"consumers|jobs"}[5m])) > 0)
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "waits for programs keep failing on {{ $labels.node }}"
+          description: >-
+            Purges or changes of keys are not confirmed. `rumor doctor` and `rumor consumers` name the process or the
+            host. Repair or end that process, or evict the host if it is gone.
+
       # The counter starts at zero with the daemon, and can rise before the first scrape, which `increase` does not see.
       - alert: RumorRecordsUnhandled
         expr: |

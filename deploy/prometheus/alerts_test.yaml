@@ -652,6 +652,39 @@ tests:
       - eval_time: 9m
         alertname: RumorConsumerUnhealthy
 
+  - name: refused leases and failed waits are reported only if they continue
+    interval: 30s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x90
+      - series: rumor_leases_refused_total{job="rumor",instance="a:7500"}
+        values: 0 0 3x37 4+15x50
+      - series: rumor_waits_failed_total{job="rumor",instance="a:7500",kind="consumers"}
+        values: 0 0 1x37 2+1x50
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: RumorLeasesRefused
+      - eval_time: 11m
+        alertname: RumorWaitsFailing
+      - eval_time: 25m
+        alertname: RumorLeasesRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: n1 grants no leases
+              description: >-
+                The programs on this host bypass their caches, usually because it reaches no majority. Start the absent
+                members, or remove the lost ones with `rumor evict --force`. `rumor doctor` names the cause.
+      - eval_time: 32m
+        alertname: RumorWaitsFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: waits for programs keep failing on n1
+              description: >-
+                Purges or changes of keys are not confirmed. `rumor doctor` and `rumor consumers` name the process or the
+                host. Repair or end that process, or evict the host if it is gone.
+
   - name: a failed record is reported for 15 minutes, and a skipped one is not
     interval: 1m
     input_series:

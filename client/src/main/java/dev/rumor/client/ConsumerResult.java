@@ -75,7 +75,8 @@ public final class ConsumerResult extends WrappedResult<HandlingReply.Result> {
         return state == State.HANDLED ? content.getFurtherProcesses() + 1 : 0;
     }
 
-    /// Whether the record counts as handled only because all processes of a temporary consumer or job have ended.
+    /// Whether all processes of a temporary consumer or job have ended without a result. Its state is then
+    /// [State#REMOVED]. A wait reports this only if no other program is left.
     public boolean hasEnded() {
         return content.getEnded();
     }

@@ -1,5 +1,10 @@
 package dev.rumor.fuzz;
 
+import dev.rumor.proto.peer.v2.LeasesAnswer;
+import dev.rumor.proto.peer.v2.LeasesQuery;
+import dev.rumor.protocol.leases.Ballot;
+import dev.rumor.wire.questions.BallotCodec;
+import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -106,6 +111,7 @@ class QuestionFuzzTest {
         addQuestionsAboutPrograms();
         addOtherQuestions();
         addAnswersAboutPrograms();
+        addBallots();
         addOtherAnswers();
     }
 
@@ -268,13 +274,21 @@ class QuestionFuzzTest {
         }
     }
 
+    private static void addBallots() {
+        Origin member = new Origin("a", 1);
+        var request = new Ballot.Request(member, 7, true, List.of(3L));
+        add(QUESTIONS, LeasesQuery.getDefaultInstance(), BallotCodec::decodeRequest, BallotCodec::encode, request);
+        var vote = new Ballot.Vote(true, Map.of(member, 7L), List.of(3L), 5, List.of(member));
+        add(ANSWERS, LeasesAnswer.getDefaultInstance(), BallotCodec::decodeVote, BallotCodec::encode, vote);
+    }
+
     private static void addAnswersAboutPrograms() {
-        var handled = new ConsumerCodec.Result(7, ConsumerResult.State.HANDLED, "handled", "ok", false, 2);
+        var handled = new ConsumerCodec.Result(7, ConsumerResult.State.HANDLED, "handled", "ok", false, 2, false);
         use(
                 ANSWERS,
                 HandlingAnswer.getDefaultInstance(),
                 ConsumerCodec::decodeResults,
-                ConsumerCodec.encodeResults(List.of(handled), Map.of("purge", handled), 5),
+                ConsumerCodec.encodeResults(List.of(handled), Map.of("purge", handled), OptionalLong.of(5)),
                 QuestionFuzzTest::checkResults);
         ConsumersReply.Builder reply = ConsumersReply.newBuilder();
         reply.addConsumersBuilder()
@@ -292,7 +306,7 @@ class QuestionFuzzTest {
             ConsumerJson.consumers(all);
         });
         var change = ConsumerResults.change(RECORD, Instant.ofEpochMilli(1_000), "message", true);
-        byte[] jobs = JobCodec.encodeAnswers(Map.of(7L, new JobCodec.Answer("running", "", Optional.of(change))), 5);
+        byte[] jobs = JobCodec.encodeAnswers(Map.of(7L, new JobCodec.Answer("running", "", Optional.of(change))), OptionalLong.of(5));
         use(ANSWERS, JobsReply.getDefaultInstance(), JobCodec::decodeResults, jobs, QuestionFuzzTest::checkResults);
         use(ANSWERS, JobsReply.getDefaultInstance(), JobCodec::decodeAnswers, jobs, answers -> {
             List<JobStatus> all = answers.values().stream()
@@ -313,7 +327,7 @@ class QuestionFuzzTest {
     private static void checkResults(ConsumerCodec.Results results) {
         assertThat(results.all())
                 .allMatch(each -> each.processes() >= 1 && each.processes() <= ConsumerOptions.MAX_TEMPORARY);
-        assertThat(ConsumerCodec.decodeResults(ConsumerCodec.encodeResults(results.all(), results.ended(), 0)))
+        assertThat(ConsumerCodec.decodeResults(ConsumerCodec.encodeResults(results.all(), results.ended(), results.entriesHash())))
                 .hasValueSatisfying(again -> assertThat(again.all()).hasSameSizeAs(results.all()));
     }
 

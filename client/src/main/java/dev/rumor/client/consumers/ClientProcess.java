@@ -1,7 +1,7 @@
 package dev.rumor.client.consumers;
 
 import dev.rumor.proto.client.v2.ProcessSpec;
-import java.util.concurrent.ThreadLocalRandom;
+import java.security.SecureRandom;
 import org.jspecify.annotations.NullMarked;
 
 /// The process that runs a consumer or a job; see `ProcessSpec` in client.proto.
@@ -33,8 +33,9 @@ public record ClientProcess(long id, String place, boolean isTemporary, long pid
         this(id, place, isTemporary, 0, Lease.NONE);
     }
 
+    /// Another client must not be able to predict it, because it is enough to end the process.
     public static long newId() {
-        return ThreadLocalRandom.current().nextLong() | 1;
+        return new SecureRandom().nextLong() | 1;
     }
 
     /// Stands for the calling process.

@@ -15,6 +15,9 @@ public interface JobConnection {
     /// The node has accepted the watch of the job, which is now a gate of rollouts.
     void watching();
 
+    /// Returns the same stream. A watch with a name learns from it when its process has caught up.
+    Batches<KeyBatch> follow(Batches<KeyBatch> batches);
+
     /// The node has sent changes of keys, which the job can apply even after the end of this connection.
     void keysSent();
 

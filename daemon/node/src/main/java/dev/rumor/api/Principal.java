@@ -13,4 +13,9 @@ public interface Principal {
 
     /// Where the client is, for the log.
     String address();
+
+    /// The address without its port; empty if the client runs on this host.
+    default String remoteHost() {
+        return isOnThisHost() ? "" : address().replaceFirst(":\\d+$", "");
+    }
 }

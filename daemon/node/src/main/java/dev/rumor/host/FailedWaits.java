@@ -1,5 +1,11 @@
 package dev.rumor.host;
 
+import dev.rumor.client.Finding;
+import dev.rumor.client.internal.DiagnosisResults;
+import dev.rumor.client.shared.ReaderText;
+import dev.rumor.wire.frame.MalformedException;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.consumers.ConsumerMessages;
@@ -33,6 +39,17 @@ public final class FailedWaits {
     /// @param request a hash, because a request can have thousands of keys
     private record Undecided(int request, long endNanos) {}
 
+    /// A program that has failed this many waits in a row is a finding, until it has failed none for a minute.
+    private static final int REPEATED = 3;
+
+    private static final Duration FINDING_TIME = Duration.ofMinutes(1);
+    private static final int MAX_PROGRAMS = 1_024;
+
+    private record Streak(int failures, long lastNanos) {}
+
+    /// By the name and the host of a program, the oldest failure first. The empty text stands for the members.
+    private final SequencedMap<String, Streak> streaks = new LinkedHashMap<>();
+
     private final LongSupplier clock;
     private final long[] counts = new long[Kind.values().length];
 
@@ -54,10 +71,47 @@ public final class FailedWaits {
     }
 
     /// Gets the results of a wait for consumers.
-    public void consumersAnswered(List<ConsumerResult> results) {
+    public synchronized void consumersAnswered(List<ConsumerResult> results) {
+        count(Kind.CONSUMERS, results);
+    }
+
+    private void count(Kind kind, List<ConsumerResult> results) {
         if (isFailure(results)) {
-            add(Kind.CONSUMERS);
+            add(kind);
+        } else if (streaks.isEmpty() || !Handling.areHandled(results)) {
+            return;
         }
+        long now = clock.getAsLong();
+        streaks.values().removeIf(each -> now - each.lastNanos() > FINDING_TIME.toNanos());
+        if (results.stream().noneMatch(each -> each.host().isEmpty())) {
+            streaks.remove("");
+        }
+        for (ConsumerResult each : results) {
+            String program = each.host().isEmpty() ? "" : MalformedException.quote(each.name()) + " on " + each.host();
+            Streak before = streaks.remove(program);
+            if (each.state() != ConsumerResult.State.HANDLED && streaks.size() < MAX_PROGRAMS) {
+                streaks.put(program, new Streak(before == null ? 1 : before.failures() + 1, now));
+            }
+        }
+    }
+
+    /// @param self the name of this member
+    public synchronized List<Finding> findings(String self) {
+        long now = clock.getAsLong();
+        List<String> causes = streaks.entrySet().stream()
+                .filter(each -> each.getValue().failures() >= REPEATED
+                        && now - each.getValue().lastNanos() <= FINDING_TIME.toNanos())
+                .map(each -> each.getKey().isEmpty() ? "too few answers of the members" : each.getKey())
+                .sorted()
+                .toList();
+        return causes.isEmpty()
+                ? List.of()
+                : List.of(DiagnosisResults.finding(
+                        Finding.Severity.WARNING,
+                        "waits",
+                        self,
+                        "its waits for programs keep failing, because of " + ReaderText.abridge(causes),
+                        "read the error of the wait, or run 'rumor consumers'; then repair or end the process that it names"));
     }
 
     /// Call this method when a wait for jobs begins. Returns `done`, preceded by the counting.
@@ -76,8 +130,8 @@ public final class FailedWaits {
         if (ConsumerMessages.takeTurns(results)) {
             undecided.add(new Undecided(request, clock.getAsLong()));
             countAbandoned();
-        } else if (isFailure(results)) {
-            add(Kind.JOBS);
+        } else {
+            count(Kind.JOBS, results);
         }
     }
 

@@ -19,6 +19,7 @@ public record FeatureFigures(
         Supplier<Optional<RolloutCounts>> rollouts,
         Supplier<ConsumerCounts> consumers,
         ToLongFunction<FailedWaits.Kind> failedWaits,
+        LongSupplier refusedLeases,
         DoubleSupplier failingWatchers,
         DoubleSupplier invalidFiles,
         DoubleSupplier deletionsRemembered) {
@@ -30,6 +31,7 @@ public record FeatureFigures(
             Optional::empty,
             () -> ConsumerCounts.NONE,
             _ -> 0,
+            () -> 0,
             () -> Double.NaN,
             () -> Double.NaN,
             () -> Double.NaN);

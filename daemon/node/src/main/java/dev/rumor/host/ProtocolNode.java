@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.protocol.leases.Roll;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
@@ -77,6 +78,15 @@ public class ProtocolNode {
 
     public boolean reachesMajority() {
         return node.reachesMajority();
+    }
+
+    /// Null while the directory has no origin.
+    public Roll roll() {
+        return node.roll();
+    }
+
+    public long stored(Origin origin) {
+        return node.stored(origin);
     }
 
     public Map<Origin, Long> fetchTargets() {

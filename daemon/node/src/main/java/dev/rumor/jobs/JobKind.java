@@ -1,5 +1,11 @@
 package dev.rumor.jobs;
 
+import dev.rumor.broadcasts.consumers.LoopPolling;
+import dev.rumor.host.feature.FeatureHost;
+import java.time.Duration;
+import java.util.function.BiPredicate;
+import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import dev.rumor.broadcasts.consumers.ClusterConsumers;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.client.ConsumerResult;
@@ -29,22 +35,43 @@ record JobKind(
         LocalJobs local,
         ConsumerRegistry<JobEntry> registry,
         KeyWatchers watchers,
+        FeatureHost node,
         Supplier<JobKeys> keys,
         Function<Pacing, Optional<Answer>> outages)
         implements ClusterConsumers.Kind<JobEntry, Answer> {
+
+    private static final Duration MAX_HOLD = Duration.ofMillis(50);
 
     /// After a removal that is not stored, this member is silent.
     void answer(byte[] question, Consumer<byte[]> reply) {
         JobCodec.decodeInquiry(question)
                 .filter(inquiry -> registry.entries().isLoaded() && inquiry.concerns(self))
-                .ifPresent(inquiry -> remove(inquiry.removals()).thenRun(() -> {
-                    JobKeys current = keys.get();
-                    Map<Long, Answer> answers = local.map(job -> inquiry.after()
-                            .map(after -> result(job, after, current))
-                            .orElseGet(job::status));
-                    reply.accept(
-                            JobCodec.encodeAnswers(answers, registry.entries().hash()));
-                }));
+                .ifPresent(inquiry -> remove(inquiry.removals())
+                        .thenCompose(_ -> awaitRecords(inquiry))
+                        .thenRun(() -> reply.accept(encodeAnswers(inquiry))));
+    }
+
+    /// The question follows its records closely, and a repeated one would take much longer than the disk.
+    private CompletableFuture<Void> awaitRecords(JobCodec.Inquiry inquiry) {
+        long deadline = System.nanoTime() + MAX_HOLD.toNanos();
+        return LoopPolling.until(node, () -> isStored(inquiry) || System.nanoTime() - deadline >= 0);
+    }
+
+    /// The map can also have a value without its record, and then saves it itself.
+    private boolean isStored(JobCodec.Inquiry inquiry) {
+        Map<Origin, Long> after = inquiry.after().orElse(Map.of());
+        return keys.get().has(after)
+                && after.entrySet().stream()
+                        .allMatch(each -> node.node().stored(each.getKey())
+                                >= Math.min(each.getValue(), node.subscriptions().logs().last(each.getKey())));
+    }
+
+    private byte[] encodeAnswers(JobCodec.Inquiry inquiry) {
+        JobKeys current = keys.get();
+        Map<Long, Answer> answers = local.map(job ->
+                inquiry.after().map(after -> result(job, after, current)).orElseGet(job::status));
+        return JobCodec.encodeAnswers(
+                answers, isStored(inquiry) ? OptionalLong.of(registry.entries().hash()) : OptionalLong.empty());
     }
 
     private CompletableFuture<Void> remove(List<Long> ids) {

@@ -1,5 +1,7 @@
 package dev.rumor.jobs;
 
+import java.util.Collection;
+import java.util.function.LongSupplier;
 import dev.rumor.broadcasts.consumers.ProcessState;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.wire.entries.SavedProcess;
@@ -21,8 +23,14 @@ final class JobProcesses {
     /// The connected processes that have no result yet. Their program does not depend on them.
     private final Set<Long> starting = new HashSet<>();
 
+    private final LongSupplier nanos;
+
+    JobProcesses(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
     void restore(List<SavedProcess> saved) {
-        saved.forEach(each -> processes.put(each.id(), new ProcessState(each)));
+        saved.forEach(each -> processes.put(each.id(), new ProcessState(each, nanos)));
     }
 
     List<SavedProcess> save() {
@@ -36,13 +44,13 @@ final class JobProcesses {
     /// place, because the others belong to other programs.
     ///
     /// @return whether more than its time has changed
-    boolean reported(ClientProcess process, boolean hasResult) {
+    boolean reported(ClientProcess process, String address, boolean hasResult) {
         if (!processes.containsKey(process.id())) {
             starting.add(process.id());
         }
-        ProcessState state = processes.computeIfAbsent(process.id(), _ -> new ProcessState(process));
+        ProcessState state = processes.computeIfAbsent(process.id(), _ -> new ProcessState(process, nanos));
         boolean wasConnected = state.isConnected();
-        state.connected();
+        state.connected(process, address);
         if (!hasResult || !starting.remove(process.id())) {
             return !wasConnected;
         }
@@ -71,11 +79,13 @@ final class JobProcesses {
         return find(id).filter(each -> !each.isEnding()).isPresent();
     }
 
-    /// Returns whether a process has ended. A silent one of a durable job is stuck instead.
-    boolean tick(boolean isTemporary) {
-        processes.values().forEach(ProcessState::tick);
-        boolean haveEnded =
-                processes.values().removeIf(each -> each.hasEnded() && (isTemporary || !each.isConnected()));
+    Collection<ProcessState> all() {
+        return processes.values();
+    }
+
+    /// Returns whether a process has ended.
+    boolean removeEnded() {
+        boolean haveEnded = processes.values().removeIf(ProcessState::hasEnded);
         starting.retainAll(processes.keySet());
         return haveEnded;
     }

@@ -1,5 +1,8 @@
 package dev.rumor.jobs;
 
+import dev.rumor.host.feature.FeatureHost;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.broadcasts.consumers.LeaseHolder;
 import dev.rumor.broadcasts.consumers.Awaited;
 import dev.rumor.broadcasts.consumers.ClusterConsumers;
 import dev.rumor.broadcasts.consumers.ConsumerFiles;
@@ -64,12 +67,12 @@ public final class JobsFeature implements NodeFeature {
         registry = new ConsumerRegistry<>(
                 parts, new MemberEntries.Kind<>("jobs/", JobEntry::decode, JobEntry::encode, JobEntry::unknown));
         local = new LocalJobs(
-                parts.name(), new ToNode(), System::nanoTime, shown, new SerialExecutor("rumor-jobs"), log);
+                parts.name(), new ToNode(), System::nanoTime, shown, () -> new WatchProgress(keys.watchers(), clusterName), new SerialExecutor("rumor-jobs"), log);
         List<SavedJob> saved = files.read(FILE, SavedJob::decode).orElse(List.of());
         local.restore(saved);
         registry.setLocal(local);
         saver = new ConsumerSaver<>(parts.node(), all -> files.save(FILE, all, SavedJob::encode), local::save, saved);
-        JobKind kind = new JobKind(parts.name(), local, registry, keys.watchers(), shown, outages);
+        JobKind kind = new JobKind(parts.name(), local, registry, keys.watchers(), parts.node(), shown, outages);
         cluster = new ClusterConsumers<>(parts, registry, kind);
         parts.queries().serve(Question.Topic.JOBS, kind::answer);
     }
@@ -81,7 +84,7 @@ public final class JobsFeature implements NodeFeature {
         public CompletableFuture<Void> changed() {
             CompletableFuture<String> saved = new CompletableFuture<>();
             parts.node().tryPost(() -> {
-                saver.save().thenAccept(saved::complete);
+                saver.save().thenAccept(saved::complete).thenRun(parts.leases()::grantsChanged);
                 scheduleTick();
             });
             saved.completeOnTimeout("", MAX_SAVE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
@@ -96,6 +99,18 @@ public final class JobsFeature implements NodeFeature {
 
     public LocalJobs local() {
         return local;
+    }
+
+    /// Takes the request as a sign of life.
+    public Optional<LeaseHolder> findHolder(long process) {
+        return local.findHolder(process, name -> isSaved(name, process) && registry.grants(name));
+    }
+
+    private boolean isSaved(String name, long process) {
+        return saver.saved().stream()
+                .filter(each -> each.id() == LocalJobs.id(name))
+                .flatMap(each -> each.processes().stream())
+                .anyMatch(each -> each.id() == process && !each.phase().equals("closed"));
     }
 
     public ClusterConsumers<JobEntry, JobCodec.Answer> cluster() {

@@ -1,5 +1,6 @@
 package dev.rumor.jobs;
 
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.api.JobConnection;
 import dev.rumor.broadcasts.consumers.ProcessState;
 import dev.rumor.client.ConsumerResult;
@@ -36,17 +37,19 @@ final class LocalJob {
     private static final int MAX_TEXT_CHARACTERS = 300;
 
     /// @param entry as this connection describes the job
+    /// @param address see [dev.rumor.api.Principal#remoteHost]
     /// @param isWatching see [JobConnection#watching]
     record Report(
             JobEntry entry,
             ClientProcess process,
+            String address,
             JobReport.Result result,
             JobReport.Activity activity,
             String problem,
             boolean isWatching,
             long nanos) {}
 
-    final JobProcesses processes = new JobProcesses();
+    final JobProcesses processes;
 
     private final Map<JobConnection, Report> connections = new LinkedHashMap<>();
 
@@ -74,6 +77,7 @@ final class LocalJob {
     LocalJob(JobEntry entry, LongSupplier nanos) {
         this.entry = entry.with(Lifespan.of(entry.lifespan().isTemporary()));
         this.nanos = nanos;
+        this.processes = new JobProcesses(nanos);
         this.stoppedNanos = nanos.getAsLong();
     }
 
@@ -85,7 +89,7 @@ final class LocalJob {
         return entry.lifespan().isTemporary();
     }
 
-    /// Those of the processes that have neither announced their end nor ended through silence.
+    /// Those of the processes that have not announced their end.
     private Stream<Report> reports() {
         return connections.values().stream()
                 .filter(each -> processes.isActive(each.process().id()));
@@ -102,6 +106,7 @@ final class LocalJob {
         // The program of a watch uses its first values before the node learns of this, so it counts at once.
         boolean hasOtherProcesses = processes.reported(
                 report.process(),
+                report.address(),
                 report.entry().isWatch() || !report.result().cursor().isEmpty());
         sharedNanos = hasOtherProcesses ? nanos.getAsLong() : sharedNanos;
         noteAccepted(report, hasOtherProcesses);
@@ -201,8 +206,20 @@ final class LocalJob {
         return hasRun ? "stopped for " + Quantity.format(time) : "stopped";
     }
 
+    /// A durable job reports its silence only as a state, because it counts in any case.
+    private Optional<String> doubt(Stream<ProcessState> states) {
+        return ProcessState.doubtOf(states.toList()).filter(_ -> isTemporary());
+    }
+
+    Optional<String> doubt() {
+        return doubt(processes.all().stream());
+    }
+
     Answer status() {
-        if (!isConnected() || processes.lacksOne()) {
+        Optional<String> doubt = doubt();
+        if (doubt.isPresent()) {
+            return status(State.STUCK, "out of contact: " + doubt.get());
+        } else if (!isConnected() || processes.lacksOne()) {
             return status(State.STOPPED, describeStop());
         } else if (reports().anyMatch(this::isSilent)) {
             return status(State.STUCK, "stuck: silent for more than a minute");
@@ -254,6 +271,27 @@ final class LocalJob {
 
     /// @param contains whether a cursor contains the awaited change
     Answer result(Predicate<String> contains) {
+        Answer answer = resultOfReports(contains);
+        Stream<ProcessState> behind = Stream.concat(
+                processes.missing(),
+                reports().filter(each -> !contains.test(each.result().cursor()))
+                        .flatMap(each -> processes.find(each.process().id()).stream()));
+        return doubt(behind)
+                .filter(_ -> !ConsumerMessages.resultState(answer.state()).isFinal())
+                .map(text -> result(ConsumerResult.State.UNKNOWN, "unknown: " + text))
+                .orElse(answer);
+    }
+
+    private String label(Report report) {
+        return processes
+                .find(report.process().id())
+                .filter(_ -> entry.isWatch())
+                .flatMap(ProcessState::label)
+                .map(text -> " (" + text + ")")
+                .orElse("");
+    }
+
+    private Answer resultOfReports(Predicate<String> contains) {
         if (hasEnded()) {
             return result(ConsumerResult.State.WAITING, "ending");
         } else if (!isConnected()) {
@@ -264,7 +302,7 @@ final class LocalJob {
             String failure = printable(each.result().failure());
             if (!contains.test(each.result().cursor())) {
                 Answer plain = failure.isEmpty()
-                        ? result(ConsumerResult.State.WAITING, "has not applied the change yet")
+                        ? result(ConsumerResult.State.WAITING, "has not applied the change yet" + label(each))
                         : result(ConsumerResult.State.FAILING, "failing: " + failure);
                 worst = describeRestart(each)
                         .map(text -> result(ConsumerResult.State.RESTARTING, text))

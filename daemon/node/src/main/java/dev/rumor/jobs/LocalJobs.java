@@ -1,5 +1,10 @@
 package dev.rumor.jobs;
 
+import dev.rumor.api.Batches;
+import dev.rumor.api.KeyBatch;
+import dev.rumor.broadcasts.consumers.LeaseHolder;
+import dev.rumor.broadcasts.consumers.ProcessState;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.NodeException;
@@ -63,6 +68,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     private final String self;
     private final LongSupplier nanos;
     private final Supplier<JobKeys> keys;
+    private final Supplier<WatchProgress> newProgress;
     private final Executor searches;
     private final Logger log;
 
@@ -76,11 +82,12 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     private OptionalLong reloadedNanos = OptionalLong.empty();
 
     /// @param searches runs the searches for the installed change in their order
-    LocalJobs(String self, Host host, LongSupplier nanos, Supplier<JobKeys> keys, Executor searches, Logger log) {
+    LocalJobs(String self, Host host, LongSupplier nanos, Supplier<JobKeys> keys, Supplier<WatchProgress> newProgress, Executor searches, Logger log) {
         this.self = self;
         this.host = host;
         this.nanos = nanos;
         this.keys = keys;
+        this.newProgress = newProgress;
         this.searches = searches;
         this.log = log;
     }
@@ -157,9 +164,18 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
 
     /// Call this each second while the node is ready.
     synchronized void tick() {
+        states().forEach(ProcessState::tick);
+        removeEnded();
+    }
+
+    private Stream<ProcessState> states() {
+        return jobs.values().stream().flatMap(each -> each.processes.all().stream());
+    }
+
+    private void removeEnded() {
         boolean hasChanged = false;
         for (LocalJob each : jobs.values()) {
-            hasChanged |= each.processes.tick(each.isTemporary());
+            hasChanged |= each.processes.removeEnded();
         }
         if (drop((_, job) -> job.isTemporary() && job.processes.isEmpty(), "with its last process") || hasChanged) {
             host.changed();
@@ -168,7 +184,36 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
 
     /// See [dev.rumor.api.Consumers#endProcess].
     public synchronized void endProcess(long process) {
+        // The connection of a watch must not bring its process back.
+        List.copyOf(connections).stream()
+                .filter(each -> each.process.id() == process && each.process.place().isEmpty())
+                .forEach(each -> each.close("", true));
         endProcess(process, _ -> true);
+        removeEnded();
+    }
+
+    /// See [dev.rumor.api.NodeApi#processRefused].
+    public synchronized void refused(long process) {
+        states().filter(each -> each.id() == process).forEach(ProcessState::refused);
+    }
+
+    @Override
+    public synchronized Lease lease(String name) {
+        LocalJob job = jobs.get(id(name));
+        return job == null ? Lease.NONE : ProcessState.leaseOf(job.processes.all());
+    }
+
+    @Override
+    public synchronized boolean hasLease() {
+        return states().anyMatch(ProcessState::holdsLease);
+    }
+
+    /// @param grants see [LeaseHolder#mayHoldLease]; gets the name of an entry
+    synchronized Optional<LeaseHolder> findHolder(long process, Predicate<String> grants) {
+        return connections.stream()
+                .filter(each -> each.process.id() == process)
+                .reduce((_, newer) -> newer)
+                .flatMap(newest -> newest.holder(grants));
     }
 
     private void endProcess(long process, Predicate<LocalJob> isSelected) {
@@ -207,8 +252,11 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
 
     /// The problems of connected jobs are findings of [WatcherStates].
     public synchronized List<Finding> findings() {
+        Stream<Finding> silent = jobs.values().stream()
+                .flatMap(each -> each.doubt().stream()
+                        .map(text -> finding(each.entry().name(), text, "repair the process or its token, or end it")));
         Stream<Finding> stopped = jobs.values().stream()
-                .filter(LocalJob::isOverdue)
+                .filter(each -> each.isOverdue() && each.doubt().isEmpty())
                 .map(each -> finding(
                         each.entry().name(),
                         each.describeStop(),
@@ -227,7 +275,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                         each.entry().name(),
                         "several processes run it",
                         "if each has a program of its own, start them with 'rumor apply --temporary'"));
-        return Stream.of(stopped, surplus, shared).flatMap(each -> each).toList();
+        return Stream.of(silent, stopped, surplus, shared).flatMap(each -> each).toList();
     }
 
     /// @param examiner returns why a job with these settings and rights cannot take turns
@@ -310,9 +358,10 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         return jobs.size() < before;
     }
 
+    /// @param address see [dev.rumor.api.Principal#remoteHost]
     /// @param rights the current ones of the client
-    public synchronized JobConnection connect(String name, Supplier<Rights> rights) {
-        Connection connection = new Connection(name, rights);
+    public synchronized JobConnection connect(String name, String address, Supplier<Rights> rights) {
+        Connection connection = new Connection(name, rights, address);
         connections.add(connection);
         return connection;
     }
@@ -322,7 +371,11 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         private final String name;
         private final Supplier<Rights> rights;
 
+        private final String address;
         private @Nullable JobReport report;
+
+        /// Null unless the process uses leases.
+        private @Nullable WatchProgress progress;
         /// Replaced by the first report.
         private ClientProcess process = new ClientProcess(0, "", false);
         private String problem = "";
@@ -342,7 +395,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         /// The newest search that has not begun. It replaces an older one.
         private final AtomicReference<@Nullable Runnable> nextSearch = new AtomicReference<>();
 
-        Connection(String name, Supplier<Rights> rights) {
+        Connection(String name, Supplier<Rights> rights, String address) {
+            this.address = address;
             this.name = name;
             this.rights = rights;
         }
@@ -350,13 +404,60 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         @Override
         public void report(JobReport newest, ClientProcess sender, String newProblem) {
             synchronized (LocalJobs.this) {
-                process = sender;
+                if (!connections.contains(this)) {
+                    return;
+                } else if (progress == null && newest.isWatch() && sender.lease() != Lease.NONE) {
+                    progress = newProgress.get();
+                } else if (progress != null && newest.result().failure().isEmpty()) {
+                    progress.accepted(newest.result().cursor());
+                }
+                // Only a consumer can be a cache.
+                process = sender.with(Lease.of(progress != null, false));
                 setReport(newest);
                 hasUnreportedKeys = false;
                 problem = newProblem;
                 reportNanos = nanos.getAsLong();
                 update();
             }
+        }
+
+        @Override
+        public Batches<KeyBatch> follow(Batches<KeyBatch> batches) {
+            synchronized (LocalJobs.this) {
+                return progress == null ? batches : progress.follow(batches);
+            }
+        }
+
+        Optional<LeaseHolder> holder(Predicate<String> grants) {
+            WatchProgress stream = progress;
+            ProcessState state = job == null ? null : job.processes.find(process.id()).orElse(null);
+            if (stream == null || state == null) {
+                return Optional.empty();
+            }
+            state.heard();
+            String entry = jobs.entrySet().stream()
+                    .filter(each -> each.getValue() == job)
+                    .map(each -> name(each.getKey()))
+                    .findAny()
+                    .orElse("");
+            return Optional.of(new LeaseHolder() {
+                @Override
+                public boolean mayHoldLease() {
+                    return grants.test(entry);
+                }
+
+                @Override
+                public CompletableFuture<Void> catchUp() {
+                    return stream.catchUp();
+                }
+
+                @Override
+                public boolean renew(long askedNanos, boolean isGranted) {
+                    synchronized (LocalJobs.this) {
+                        return connections.contains(Connection.this) && state.renew(askedNanos, isGranted);
+                    }
+                }
+            });
         }
 
         @Override
@@ -393,7 +494,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
             if (current == null || !isLoaded) {
                 return;
             }
-            // The node can have forgotten a silent temporary job.
+            // The node can have dropped a temporary job whose process has announced its end.
             boolean isKnown = job != null && jobs.containsValue(job);
             LocalJob own = isKnown ? job : findOrCreate(current);
             job = own;
@@ -410,7 +511,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
             boolean hasChanged = own.update(
                     this,
                     new LocalJob.Report(
-                            entry, process, current.result(), current.activity(), problem, isWatching, reportNanos));
+                            entry, process, address, current.result(), current.activity(), problem, isWatching, reportNanos));
             if (hasChanged || !isKnown) {
                 // A job also runs if its node cannot write.
                 host.changed().whenComplete((_, _) -> registered.complete(null));
@@ -483,10 +584,15 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         @Override
         public void close(String reason, boolean isByProgram) {
             synchronized (LocalJobs.this) {
-                connections.remove(this);
+                if (!connections.remove(this)) {
+                    return;
+                } else if (progress != null) {
+                    progress.cancel();
+                }
                 setReport(null);
                 if (job != null) {
                     job.disconnect(this, reason, isByProgram, hasUnreportedKeys);
+                    removeEnded();
                     host.changed();
                 }
             }

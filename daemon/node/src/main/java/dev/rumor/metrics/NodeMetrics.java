@@ -72,6 +72,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
                 "",
                 "Keys that were set or deleted through this node, without internal entries.",
                 () -> features.keyWrites().getAsLong());
+        meters.counter(
+                "leases.refused",
+                "",
+                "Requests of processes for a lease that this node could not grant, for example without a majority.",
+                () -> features.refusedLeases().getAsLong());
         for (FailedWaits.Kind kind : FailedWaits.Kind.values()) {
             meters.counter(
                     "waits.failed",

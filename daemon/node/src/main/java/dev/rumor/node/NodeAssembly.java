@@ -1,5 +1,7 @@
 package dev.rumor.node;
 
+import dev.rumor.broadcasts.consumers.ConsumerFiles;
+import dev.rumor.broadcasts.consumers.LeasesFeature;
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.broadcasts.consumers.ConsumersFeature;
@@ -92,12 +94,16 @@ final class NodeAssembly {
         Optional<ClusterAccess> access = accessFeature.map(AccessFeature::access);
         Doctor doctor = newDoctor(queries, keys, access);
         boolean leavesAtStop = options.keys().isEphemeral() || options.keys().isTransient();
-        var parts = new ConsumerRegistry.Parts(host, name, keys, queries, leavesAtStop);
+        ConsumerFiles files = new ConsumerFiles(options.services().dataDir(), log);
+        LeasesFeature leases = new LeasesFeature(host, keys, queries, files, started);
+        doctor.addFindings(leases.renewals()::findings);
+        doctor.addFindings(() -> host.requests().failedWaits().findings(name));
+        var parts = new ConsumerRegistry.Parts(host, name, keys, queries, leases, leavesAtStop);
         ConsumersFeature consumers = new ConsumersFeature(
-                parts, options.services().dataDir(), client -> security == null || security.mayConnect(client), log);
+                parts, files, client -> security == null || security.mayConnect(client), log);
         doctor.addFindings(consumers.findings()::all);
         RestartsFeature restarts = new RestartsFeature(host, name, keys.owned(), services, queries, log);
-        JobsFeature jobs = new JobsFeature(parts, consumers.files(), restarts::findOutage, log);
+        JobsFeature jobs = new JobsFeature(parts, files, restarts::findOutage, log);
         doctor.watchers().setJobFindings(jobs.local()::findings);
         doctor.addFindings(restarts::findings);
         doctor.addFindings(() -> jobs.local().findingsOfPacing(restarts::findProblem));
@@ -118,7 +124,8 @@ final class NodeAssembly {
         features.add(rollouts);
         accessFeature.ifPresent(features::add);
         features.add(services);
-        features.add(consumers);
+        features.add(consumers); // it closes the files, so it precedes their other users
+        features.add(leases);
         features.add(jobs);
         features.add(restarts);
         features.addAll(further.apply(host));
@@ -132,6 +139,7 @@ final class NodeAssembly {
                 services,
                 rollouts,
                 consumers,
+                leases,
                 jobs,
                 restarts,
                 doctor,

@@ -82,6 +82,7 @@ final class StartedNode {
                 host.api()::rolloutCounts,
                 host.api().consumers()::counts,
                 host.api().handler().failedWaits()::count,
+                host.api().leases().renewals()::refusals,
                 doctor::failingWatchers,
                 doctor::invalidFiles,
                 doctor::deletionsRemembered);

@@ -89,6 +89,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     public CompletableFuture<ConsumerStream> open(ConsumerOptions options, ConsumerConnection connection) {
         ConsumerClient client = client(connection, () -> TopicRights.denialOfAll(rights(), options.topics()));
         return session.start(answer -> {
+            client.denial().get().ifPresent(_ -> session.parts.processRefused(connection.process().id()));
             Checks.allow(client.denial().get());
             if (connection.process().id() == 0) {
                 throw new NodeException(ErrorCode.INVALID, "a consumer needs the id of its process");
@@ -136,7 +137,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     private ConsumerClient client(ConsumerConnection connection, Supplier<Optional<String>> denial) {
         return new ConsumerClient(
-                rights().name(), connection, session.keys.client() == ApplicationSession.APPLICATION, denial);
+                rights().name(), session.keys.client().remoteHost(), connection, session.keys.client() == ApplicationSession.APPLICATION, denial);
     }
 
     @Override
@@ -163,7 +164,11 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     @Override
     public CompletableFuture<Renewal> renew(long process, long timeMillis) {
-        return session.start(answer -> answer.succeeded(Renewal.refused("this node grants no leases")));
+        return session.start(answer -> answer.runOnLoop(() -> local().findHolder(process)
+                .or(() -> session.parts.jobs().findHolder(process))
+                .ifPresentOrElse(
+                        holder -> session.parts.leases().renewals().renew(process, holder, timeMillis, answer),
+                        () -> answer.succeeded(Renewal.refused("this daemon has no stream of the process")))));
     }
 
     @Override

@@ -54,13 +54,14 @@ record JobRequests(ClientSession session) implements Jobs {
 
     @Override
     public Optional<JobConnection> connect(String name) {
-        return session.mayWatch() ? Optional.of(feature().local().connect(name, this::rights)) : Optional.empty();
+        return session.mayWatch() ? Optional.of(feature().local().connect(name, session.keys.client().remoteHost(), this::rights)) : Optional.empty();
     }
 
     @Override
     public CompletableFuture<NamedWatch> watch(String name, String prefix, ClientProcess process, boolean resumes) {
         return session.start(answer -> {
             Checks.parse(() -> ConsumerOptions.checkName(name, "a watch"));
+            rights().watchDenial(prefix).ifPresent(_ -> session.parts.processRefused(process.id()));
             PermittedKeys.check(List.of(prefix), rights());
             answer.after(
                     session.ready(),

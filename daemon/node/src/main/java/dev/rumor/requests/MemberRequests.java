@@ -1,5 +1,8 @@
 package dev.rumor.requests;
 
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.leases.Leases;
+import java.util.List;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Evicted;
@@ -49,11 +52,11 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                         parts.restarts().memberLeft();
                         parts.node().close();
                     },
-                    () -> programs.announce(Departure.NONE));
+                    programs::resume);
         };
         // The request continues if the client goes away, so that the announcement does not outlast a failure.
         answer.runOnLoop(() ->
-                programs.announce(Departure.FINAL).thenRun(() -> parts.node().tryPost(leave)));
+                programs.prepareLeave().thenRun(() -> parts.node().tryPost(leave)));
     }
 
     private void checkPlace() {
@@ -67,6 +70,9 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
         byte[] signature = Checks.parse(() -> Base64.getDecoder().decode(approval));
         answer.runOnLoop(() -> {
             NodeState state = parts.node().view().state();
+            if (confirmsRemovals(name, isForced, isPreview, answer)) {
+                return;
+            }
             String origin = state.status().members().stream()
                     .map(Status.MemberStatus::member)
                     .filter(each -> each.name().equals(name))
@@ -92,6 +98,31 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                 change(event, "evicted '" + name + "'", answer, confirm, () -> {});
             }
         });
+    }
+
+    /// The members that this side has removed can be the majority, so only force gives them up.
+    ///
+    /// @return whether the request is answered
+    private boolean confirmsRemovals(String name, boolean isForced, boolean isPreview, Answer<Evicted> answer) {
+        Leases leases = parts.leases().leases();
+        List<Removal> removals = leases.electorate().unconfirmed();
+        if (!isForced && !removals.isEmpty() && !leases.isInTerm()) {
+            throw new NodeException(
+                    ErrorCode.NOT_READY,
+                    "this node cannot reach a majority of the members, so it removes '" + name
+                            + "' only if you force it (--force)");
+        }
+        Optional<Removal> named =
+                removals.stream().filter(each -> isForced && each.origin().name().equals(name)).findAny();
+        if (named.isPresent() && !isPreview) {
+            changes.add("evict", "member", name);
+            checkPlace();
+            leases.confirmRemovals();
+            parts.log().info("confirmed the removal of '{}' and of all other absent members, as requested by client {}", name, client.address());
+            changes.finish(null);
+        }
+        named.ifPresent(each -> answer.succeeded(new Evicted(each.origin().toString(), false)));
+        return named.isPresent();
     }
 
     /// @param description the text for the log

@@ -1,5 +1,6 @@
 package dev.rumor.requests;
 
+import dev.rumor.broadcasts.consumers.LeasesFeature;
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.api.Authenticator;
 import dev.rumor.api.EmbeddedSession;
@@ -43,6 +44,7 @@ public record NodeRequests(
         ServiceEngine services,
         LocalRollouts rollouts,
         ConsumersFeature consumers,
+        LeasesFeature leases,
         JobsFeature jobs,
         RestartsFeature restarts,
         Doctor doctor,
@@ -62,7 +64,12 @@ public record NodeRequests(
     }
 
     @Override
-    public void processRefused(long process) {}
+    public void processRefused(long process) {
+        node.tryPost(() -> {
+            consumers.local().refused(process);
+            jobs.local().refused(process);
+        });
+    }
 
     @Override
     public Optional<Duration> outOfContact() {

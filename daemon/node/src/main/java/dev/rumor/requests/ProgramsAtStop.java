@@ -1,14 +1,17 @@
 package dev.rumor.requests;
 
-import dev.rumor.broadcasts.consumers.ConsumerRegistry;
-import dev.rumor.broadcasts.consumers.ConsumerRegistry.Departure;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import dev.rumor.broadcasts.consumers.ConsumerRegistry.Departure;
+import dev.rumor.broadcasts.consumers.ConsumerRegistry;
+import dev.rumor.broadcasts.consumers.LoopPolling;
+import java.util.function.BooleanSupplier;
 
-/// Tells the members which consumers and jobs of this node still count after its stop.
+/// Tells the members which consumers and jobs of this node still count after its stop. It first ends the leases,
+/// because the members can leave a program out afterwards.
 @NullMarked
 record ProgramsAtStop(NodeRequests parts) {
 
@@ -16,7 +19,6 @@ record ProgramsAtStop(NodeRequests parts) {
     private static final Duration CLOSE_TIME = Duration.ofSeconds(3);
 
     private static final Duration WRITE_TIME = Duration.ofSeconds(1);
-    private static final long POLL_MILLIS = 20;
 
     /// The future completes within four seconds, and never fails.
     ///
@@ -24,29 +26,46 @@ record ProgramsAtStop(NodeRequests parts) {
     CompletableFuture<?> prepareStop(boolean leaves) {
         CompletableFuture<Object> done = new CompletableFuture<>();
         long deadline = System.nanoTime() + CLOSE_TIME.toNanos();
-        if (!parts.node().tryPost(() -> awaitPrograms(leaves, deadline, done))) {
+        BooleanSupplier mayStop = () -> !parts.node().view().hasPeers()
+                || deadline - System.nanoTime() <= 0
+                || !parts.consumers().local().hasCacheWithLease()
+                        && !(leaves && registries().anyMatch(ConsumerRegistry::hasRunning));
+        Runnable announce = () -> {
+            parts.consumers().local().endClosed();
+            parts.jobs().local().endClosed();
+            announce(leaves ? Departure.RESTART : Departure.NONE).thenAccept(done::complete);
+        };
+        if (!parts.node().tryPost(() -> endLeases(mayStop).thenRun(announce))) {
             done.complete(false);
         }
         return done.completeOnTimeout(false, CLOSE_TIME.plus(WRITE_TIME).toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void awaitPrograms(boolean leaves, long deadline, CompletableFuture<Object> done) {
-        if (leaves
-                && parts.node().view().hasPeers()
-                && deadline - System.nanoTime() > 0
-                && registries().anyMatch(ConsumerRegistry::hasRunning)) {
-            parts.node()
-                    .loop()
-                    .schedule(() -> awaitPrograms(leaves, deadline, done), POLL_MILLIS, TimeUnit.MILLISECONDS);
-            return;
-        }
-        parts.consumers().local().endClosed();
-        parts.jobs().local().endClosed();
-        announce(leaves ? Departure.RESTART : Departure.NONE).thenAccept(done::complete);
+    /// No program counts after this departure, so it waits for the last lease. Call this on the event loop. The future
+    /// completes on any thread.
+    CompletableFuture<?> prepareLeave() {
+        return endLeases(() -> registries().noneMatch(ConsumerRegistry::hasLease))
+                .thenCompose(_ -> announce(Departure.FINAL));
     }
 
-    /// Call this on the event loop. The future completes within a second, on any thread, and never fails.
-    CompletableFuture<?> announce(Departure departure) {
+    /// The node could not leave.
+    void resume() {
+        setStopping(false);
+        announce(Departure.NONE);
+    }
+
+    private CompletableFuture<Void> endLeases(BooleanSupplier isDone) {
+        setStopping(true);
+        return LoopPolling.until(parts.node(), isDone);
+    }
+
+    private void setStopping(boolean stops) {
+        parts.leases().renewals().setStopping(stops);
+        parts.consumers().local().setStopping(stops);
+    }
+
+    /// The future completes within a second, on any thread, and never fails.
+    private CompletableFuture<?> announce(Departure departure) {
         return CompletableFuture.allOf(
                         registries().map(each -> each.announce(departure)).toArray(CompletableFuture<?>[]::new))
                 .handle((_, failure) -> failure == null)

@@ -1,5 +1,6 @@
 package dev.rumor.jobs;
 
+import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.JobConnection;
@@ -39,7 +40,7 @@ class LocalJobsTest {
 
     private final AtomicLong clock = new AtomicLong();
     private final LocalJobs jobs =
-            new LocalJobs("n1", new Node(), clock::get, () -> null, _ -> {}, NOPLogger.NOP_LOGGER);
+            new LocalJobs("n1", new Node(), clock::get, () -> null, () -> null, _ -> {}, NOPLogger.NOP_LOGGER);
 
     @BeforeEach
     void load() {
@@ -73,7 +74,7 @@ class LocalJobsTest {
     }
 
     private JobConnection connect(String name, Rights rights, JobReport report) {
-        JobConnection connection = jobs.connect(name, () -> rights);
+        JobConnection connection = jobs.connect(name, "", () -> rights);
         connection.report(report, PROCESS, "");
         return connection;
     }
@@ -245,7 +246,7 @@ class LocalJobsTest {
                     job.setInstalled(Optional.of(change));
                     return job.status();
                 }),
-                0);
+                OptionalLong.of(0));
 
         assertThat(jobs.findings())
                 .extracting(Finding::message)
@@ -259,7 +260,7 @@ class LocalJobsTest {
     // --- processes
 
     private JobConnection run(ClientProcess process) {
-        JobConnection connection = jobs.connect("web", () -> PROXY);
+        JobConnection connection = jobs.connect("web", "", () -> PROXY);
         connection.report(report("web", APPLIED), process, "");
         connection.watching();
         return connection;
@@ -341,7 +342,7 @@ class LocalJobsTest {
     }
 
     private JobConnection watch(ClientProcess process, String cursor) {
-        JobConnection connection = jobs.connect("shop", () -> PROXY);
+        JobConnection connection = jobs.connect("shop", "", () -> PROXY);
         connection.report(JobReport.ofWatch("web/", Result.of(cursor, "")), process, "");
         return connection;
     }
@@ -370,7 +371,7 @@ class LocalJobsTest {
     @Test
     void eachPrefixOfANameIsAnotherWatch() {
         watch(ClientProcess.create("", true), "cursor");
-        jobs.connect("shop", () -> PROXY)
+        jobs.connect("shop", "", () -> PROXY)
                 .report(
                         JobReport.ofWatch("web/limits/", Result.of("cursor", "no")),
                         ClientProcess.create("", true),

@@ -153,7 +153,7 @@ class ComposeIT {
         System.out.printf(Locale.ROOT, "%d queries had data within %.1f s%n", count, secondsSince(start));
         killAll(daemons.subList(0, daemons.size() - 1));
         assertThat(prometheus.rules())
-                .hasSize(30)
+                .hasSize(32)
                 .allSatisfy(rule -> assertThat(rule.path("health").asString()).isEqualTo("ok"));
     }
 

@@ -39,7 +39,7 @@ public final class Electorate {
     }
 
     void update(Roll roll) {
-        hasLeases = roll.hasLeases();
+        hasLeases = roll.hasVoters();
         List<Member> active = roll.members().stream().filter(Member::isActive).toList();
         members = active.isEmpty() ? List.copyOf(roll.members()) : active;
         List<Removal> absent = roll.removals().stream()

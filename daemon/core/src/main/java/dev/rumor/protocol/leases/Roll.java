@@ -17,8 +17,13 @@ public record Roll(
         Collection<Removal> removals,
         ClusterVersion version) {
 
-    /// A sender of release 0.7 would ignore a lease, and its members do not vote.
+    /// A sender of release 0.7 would ignore a lease, and its members do not vote. A node without peers keeps that
+    /// cluster version.
     boolean hasLeases() {
+        return hasVoters() || members.size() == 1;
+    }
+
+    boolean hasVoters() {
         return !version.isBefore(ClusterVersion.V0_8);
     }
 }

@@ -663,6 +663,12 @@ public final class Node implements Links.Listener, Routing.Listener {
         return roll;
     }
 
+    /// The number of the last record of this log that is on the disk.
+    public long stored(Origin origin) {
+        OriginLog log = logs.get(origin);
+        return log == null ? 0 : log.stored().number();
+    }
+
     /// See [Fetcher#targets].
     public Map<Origin, Long> fetchTargets() {
         return fetcher.targets();

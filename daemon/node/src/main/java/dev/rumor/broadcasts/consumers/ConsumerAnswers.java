@@ -1,5 +1,8 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.protocol.log.Origin;
+import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.keys.replica.MemberEntries.Known;
@@ -60,10 +63,12 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     private final LocalConsumers local;
     private final LocalConsumer.Context context;
     private final LongSupplier entriesHash;
+    private final ToLongFunction<Origin> stored;
     private final Set<Held> held = new LinkedHashSet<>();
     private boolean isCheckPosted;
 
-    ConsumerAnswers(LocalConsumers local, LocalConsumer.Context context, LongSupplier entriesHash) {
+    ConsumerAnswers(LocalConsumers local, LocalConsumer.Context context, LongSupplier entriesHash, ToLongFunction<Origin> stored) {
+        this.stored = stored;
         this.self = context.self();
         this.entriesHash = entriesHash;
         this.local = local;
@@ -87,14 +92,23 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         return inquiry.hosts().isEmpty() || inquiry.hosts().contains(self);
     }
 
+    /// A process that begins before the record arrives could get a lease without it, so its name has no result yet.
     private Stream<Result> results(Subject subject) {
+        boolean hasArrived = context.subscriptions().logs().last(subject.origin()) >= subject.numbers().getLast();
         return local.all().stream()
                 .filter(each -> each.entry().topics().matches(subject.topic()))
-                .map(each -> each.result(subject));
+                .map(each -> each.result(subject))
+                .map(each -> hasArrived || !each.beganLater() || each.state() != State.HANDLED
+                        ? each
+                        : Result.of(each.id(), State.WAITING, State.WAITING.label()));
+    }
+
+    private boolean isStored(Subject subject) {
+        return stored.applyAsLong(subject.origin()) >= subject.numbers().getLast() || isTrimmed(subject);
     }
 
     private boolean isSettled(Subject subject) {
-        return results(subject).allMatch(Result::isSettled);
+        return isStored(subject) && results(subject).allMatch(Result::isSettled);
     }
 
     /// One check serves the acknowledgements that arrive together, because it looks at all processes.
@@ -110,8 +124,9 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     /// Two copies of a data directory can give one id to different records, so this node compares its record first.
     private void send(Subject subject, Map<String, Result> ended, Consumer<byte[]> reply) {
         List<Result> results = results(subject).toList();
+        OptionalLong hash = isStored(subject) ? OptionalLong.of(entriesHash.getAsLong()) : OptionalLong.empty();
         if (results.stream().noneMatch(each -> each.state() == State.HANDLED && !each.beganLater())) {
-            reply.accept(ConsumerCodec.encodeResults(results, ended, entriesHash.getAsLong()));
+            reply.accept(ConsumerCodec.encodeResults(results, ended, hash));
             return;
         }
         context.subscriptions()
@@ -125,7 +140,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
                                             .map(ConsumerAnswers::ofOtherRecord)
                                             .toList(),
                             ended,
-                            entriesHash.getAsLong()));
+hash));
                 });
     }
 

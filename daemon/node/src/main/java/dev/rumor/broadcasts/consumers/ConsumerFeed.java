@@ -1,5 +1,6 @@
 package dev.rumor.broadcasts.consumers;
 
+import java.util.concurrent.CompletableFuture;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.RecordBatch;
@@ -38,6 +39,13 @@ final class ConsumerFeed implements ConsumerStream {
     private boolean isPaused;
     private boolean hasReachedEnd;
     private boolean hasRead;
+
+    /// Null unless the process waits for a lease.
+    private @Nullable CompletableFuture<Void> caughtUp;
+
+    /// The acknowledgements after which it has caught up; negative until it has received all records.
+    private long goal;
+
     private volatile boolean isCurrent;
     private volatile @Nullable NodeException endReason;
 
@@ -70,6 +78,7 @@ final class ConsumerFeed implements ConsumerStream {
 
     /// Call this after an acknowledgement.
     void proceed() {
+        checkCaughtUp();
         if (endReason != null) {
             send(empty(true));
         } else if (receiver != null && !isReading && !isPaused && progress.pendingCount() < MAX_UNACKNOWLEDGED) {
@@ -92,6 +101,36 @@ final class ConsumerFeed implements ConsumerStream {
         isCurrent = isCurrent || !client.connection().resumes() || reader.isAtEnd() || hasRead && !reader.hasGapAhead();
         hasRead = true;
         send(batch);
+        checkCaughtUp();
+    }
+
+    /// See [LeaseHolder#catchUp].
+    CompletableFuture<Void> catchUp() {
+        cancelCatchUp();
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        caughtUp = result;
+        goal = -1;
+        checkCaughtUp();
+        return result;
+    }
+
+    private void checkCaughtUp() {
+        if (caughtUp == null) {
+            return;
+        } else if (goal < 0 && hasRead && reader.hasSentAll()) {
+            goal = progress.acknowledgedCount() + progress.pendingCount();
+        }
+        if (goal >= 0 && progress.acknowledgedCount() >= goal) {
+            caughtUp.complete(null);
+            caughtUp = null;
+        }
+    }
+
+    private void cancelCatchUp() {
+        if (caughtUp != null) {
+            caughtUp.cancel(false);
+            caughtUp = null;
+        }
     }
 
     interface RangeAction {
@@ -109,6 +148,7 @@ final class ConsumerFeed implements ConsumerStream {
 
     /// Call this each second. Returns whether the connection has had all records at some time since the last call.
     boolean tick() {
+        checkCaughtUp();
         if (!isReading) {
             send(empty(false)); // the client would take a pause for a dead node
         }
@@ -138,6 +178,7 @@ final class ConsumerFeed implements ConsumerStream {
         if (endReason == null) {
             endReason = reason;
             reader.close();
+            cancelCatchUp();
             listener.disconnected(isByProgram);
             proceed();
         }

@@ -46,7 +46,7 @@ public final class ConsumerFiles {
     private boolean hasFailed;
 
     /// @param dataDir empty for an ephemeral node, for which each change succeeds at once
-    ConsumerFiles(Optional<Path> dataDir, Logger log) {
+    public ConsumerFiles(Optional<Path> dataDir, Logger log) {
         this.directory = dataDir.map(path -> path.resolve(DIRECTORY));
         this.log = log;
     }

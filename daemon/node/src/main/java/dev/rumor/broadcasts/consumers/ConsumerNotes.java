@@ -121,7 +121,7 @@ final class ConsumerNotes {
 
     /// The node has lost the positions of these processes of a temporary consumer.
     void forgetSidecars(String name, List<SavedProcess> processes) {
-        if (processes.contains(SavedProcess.UNLISTED)) {
+        if (processes.stream().anyMatch(SavedProcess::isUnlisted)) {
             unlisted.put(name, clock.getAsLong() + ProcessState.CRASH_SECONDS * 1_000L);
         }
         processes.stream()

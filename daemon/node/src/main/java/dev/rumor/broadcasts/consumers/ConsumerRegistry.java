@@ -1,5 +1,10 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.protocol.leases.LeasedEntry;
+import dev.rumor.protocol.leases.Leases;
+import dev.rumor.wire.entries.LeaseMark;
+import java.util.concurrent.ThreadLocalRandom;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.client.Wait;
 import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.keys.replica.KeyValues;
@@ -47,7 +52,8 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     private static final Duration MAX_ABSENCE = Duration.ofDays(3_650);
 
     /// @param leavesAtStop whether the node is transient or ephemeral
-    public record Parts(FeatureHost node, String name, KeyValues keys, MemberQueries queries, boolean leavesAtStop) {}
+    public record Parts(
+            FeatureHost node, String name, KeyValues keys, MemberQueries queries, LeasesFeature leases, boolean leavesAtStop) {}
 
     /// The consumers or the jobs of this node.
     public interface Local<T> {
@@ -56,6 +62,12 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
 
         /// The processes of an entry that may outlast the node.
         List<SavedProcess> running(String name);
+
+        /// See [ProcessState#leaseOf].
+        Lease lease(String name);
+
+        /// Whether a process holds a lease.
+        boolean hasLease();
 
         /// Gets the entries that count for this node, and for which it may have no state.
         void adopt(List<Known<T>> entries);
@@ -82,6 +94,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
         this.parts = parts;
         this.entries = new MemberEntries<>(parts.node(), parts.keys().owned(), parts.name(), kind, new OwnEntries());
         parts.keys().owned().observe(kind.prefix(), entries);
+        parts.leases().add(this);
     }
 
     /// Call this before the node starts.
@@ -124,6 +137,21 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
         return entries.all().filter(each -> counts(each, members.contains(each.host())));
     }
 
+    /// Whether a wait needs the result of this entry.
+    boolean isAwaited(Known<T> known, MemberList members) {
+        boolean counts = counts(known, members.contains(known.host()));
+        return known.entry()
+                .lifespan()
+                .lease()
+                .map(mark -> parts.leases().leases().isAwaited(known.hash(), mark.isCache(), counts))
+                .orElse(counts);
+    }
+
+    Stream<LeasedEntry> leased() {
+        return entries.all().flatMap(each -> each.entry().lifespan().lease().stream()
+                .map(mark -> new LeasedEntry(each.writer(), each.hash(), mark.term(), mark.silenceMillis())));
+    }
+
     boolean isOfFormerMember(Known<T> known) {
         return removals().containsKey(known.writer());
     }
@@ -141,6 +169,18 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     /// Whether this data directory has written the entry since it has last joined.
     public boolean isCurrent(Known<T> own) {
         return own.writer().equals(parts.queries().self());
+    }
+
+    /// Whether a majority knows that the processes of this entry use leases, and how.
+    public boolean grants(String name) {
+        Known<T> own = entries.of(parts.name()).get(name);
+        return own != null
+                && own.entry().lifespan().leaseKind() == Objects.requireNonNull(local).lease(name)
+                && parts.leases().leases().grants(own.hash());
+    }
+
+    public boolean hasLease() {
+        return Objects.requireNonNull(local).hasLease();
     }
 
     /// Completes when the members count this entry again after a departure, or when the node counts as cut off.
@@ -189,6 +229,9 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
 
         private boolean isRenewalScheduled;
 
+        /// The result of that call.
+        private Map<String, T> last = Map.of();
+
         /// The entry of an absent member must last until the others remove the member.
         private Duration validity() {
             Duration absence = parts.leavesAtStop()
@@ -203,18 +246,41 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
             Map<String, T> wanted = new HashMap<>(own.entries());
             areLasting = !wanted.isEmpty() && parts.keys().owned().allowsLifetime(validity());
             if (areLasting) {
-                wanted.replaceAll((name, entry) -> entry.with(new Lifespan(
-                        entry.lifespan().isTemporary(),
-                        parts.node().node().settings().isEphemeral(),
-                        departure != Departure.NONE,
-                        departure == Departure.RESTART
-                                ? own.running(name).stream()
-                                        .limit(Lifespan.MAX_PROCESSES)
-                                        .toList()
-                                : List.of())));
+                wanted.replaceAll(this::withLifespan);
                 scheduleRenewal();
             }
+            last = wanted;
             return wanted;
+        }
+
+        /// An entry keeps its serial number as long as nothing else changes.
+        private T withLifespan(String name, T entry) {
+            T before = last.getOrDefault(name, entry);
+            long serial = before.lifespan().lease().map(LeaseMark::serial).orElse(0L);
+            T unchanged = entry.with(lifespan(name, entry, serial));
+            return unchanged.equals(before)
+                    ? unchanged
+                    : entry.with(lifespan(name, entry, ThreadLocalRandom.current().nextLong()));
+        }
+
+        private Lifespan lifespan(String name, T entry, long serial) {
+            Local<T> own = Objects.requireNonNull(local);
+            Leases leases = parts.leases().leases();
+            Lease lease = own.lease(name);
+            // After a departure, the running programs count for longer than their leases last. Only a cache needs its
+            // mark, so that it ends sooner.
+            boolean isMarked = departure == Departure.NONE ? lease != Lease.NONE : lease == Lease.ENFORCED && own.hasLease();
+            return new Lifespan(
+                    entry.lifespan().isTemporary(),
+                    parts.node().node().settings().isEphemeral(),
+                    departure != Departure.NONE,
+                    departure == Departure.RESTART
+                            ? own.running(name).stream()
+                                    .limit(Lifespan.MAX_PROCESSES)
+                                    .toList()
+                            : List.of(),
+                    Optional.of(new LeaseMark(lease == Lease.ENFORCED, leases.term(), serial, leases.silenceMillis()))
+                            .filter(_ -> isMarked));
         }
 
         private void scheduleRenewal() {

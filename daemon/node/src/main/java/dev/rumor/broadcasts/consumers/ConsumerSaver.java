@@ -34,7 +34,7 @@ public final class ConsumerSaver<S> {
     }
 
     /// After a crash, the node continues with this state.
-    S saved() {
+    public S saved() {
         return saved;
     }
 

@@ -49,13 +49,12 @@ public final class ConsumersFeature implements NodeFeature {
     /// When the node has begun to stop.
     private long stopMillis = Long.MAX_VALUE;
 
-    /// Reads files, so do not call it on the event loop.
+    /// Reads the files, so do not call it on the event loop.
     ///
     /// @param mayConnect whether a client with this name may still have credentials
     public ConsumersFeature(
-            ConsumerRegistry.Parts parts, Optional<Path> dataDir, Predicate<String> mayConnect, Logger log) {
+            ConsumerRegistry.Parts parts, ConsumerFiles files, Predicate<String> mayConnect, Logger log) {
         FeatureHost host = parts.node();
-        ConsumerFiles files = new ConsumerFiles(dataDir, log);
         LongSupplier clock = System::currentTimeMillis;
         this.parts = parts;
         this.registry = new ConsumerRegistry<>(
@@ -63,9 +62,9 @@ public final class ConsumersFeature implements NodeFeature {
                 new MemberEntries.Kind<>(
                         "consumers/", ConsumerEntry::decode, ConsumerEntry::encode, ConsumerEntry::unknown));
         this.context = new LocalConsumer.Context(
-                parts.name(), host, host.subscriptions(), files, new ConsumerNotes(host, files, clock), clock);
+                parts.name(), host, host.subscriptions(), files, new ConsumerNotes(host, files, clock), clock, System::nanoTime);
         this.local = new LocalConsumers(context, registry, mayConnect, log);
-        this.answers = new ConsumerAnswers(local, context, registry.entries()::hash);
+        this.answers = new ConsumerAnswers(local, context, registry.entries()::hash, host.node()::stored);
         this.findings = new ConsumerFindings(context, local, parts.queries());
         this.cluster = new ClusterConsumers<>(parts, registry, answers);
         local.onChange(() -> {
@@ -112,11 +111,6 @@ public final class ConsumersFeature implements NodeFeature {
 
     public ConsumerFindings findings() {
         return findings;
-    }
-
-    /// This feature closes them, so it precedes their other users in the list of features.
-    public ConsumerFiles files() {
-        return context.files();
     }
 
     /// Any thread can call this method.
@@ -170,6 +164,8 @@ public final class ConsumersFeature implements NodeFeature {
     public void eventHandled(Event event, List<Effect> effects) {
         if (event instanceof Event.StopRequested) {
             stopMillis = System.currentTimeMillis();
+        } else if (event instanceof Event.Stored) {
+            answers.resultsChanged();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.protocol.leases.EntryQuorum;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.internal.ConsumerResults;
@@ -63,6 +64,9 @@ final class HandlingWait<T extends ProgramEntry<T>> {
 
     private boolean knowsAll;
     private boolean hasAsked;
+
+    /// Whether a member has answered before it had the records.
+    private boolean hasLaggard;
     private Future<?> timer = CompletableFuture.completedFuture(true);
     private long timerNanos;
 
@@ -78,7 +82,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         this.registry = registry;
         this.awaited = awaited;
         this.results = new WaitResults<>(registry, kind, awaited, asksOnce);
-        this.quorum = new EntryQuorum(parts.name());
+        this.quorum = new EntryQuorum(parts.name(), parts.leases().leases().electorate());
         this.deadline = deadline;
         this.asksOnce = asksOnce;
         this.members = MemberList.of(parts.node().node().status().members());
@@ -131,7 +135,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
         long remaining = remainingMillis();
         boolean isTimeOver = hasAsked && remaining <= 0;
-        knowsAll = knowsAll || quorum.isReached(members, isTimeOver);
+        knowsAll = knowsAll || isQuorumReached(isTimeOver);
         Set<String> hosts = hostsToAsk();
         if (isTimeOver || knowsAll && isSettled() || asksOnce && hosts.isEmpty()) {
             end();
@@ -147,6 +151,20 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
     }
 
+    private boolean isQuorumReached(boolean isTimeOver) {
+        parts.leases().leases().update();
+        return quorum.isReached(members::canAnswer, isTimeOver);
+    }
+
+    private ConsumerResult describeQuorum() {
+        String text = "unknown: " + parts.name() + " may lack consumers, because only " + quorum.describe()
+                + " members have confirmed its list"
+                + Renewals.describeRemoved(parts.leases().leases().electorate())
+                        .map(remedy -> "; " + remedy)
+                        .orElse("");
+        return ConsumerResults.result("", "", ConsumerResult.State.UNKNOWN, text);
+    }
+
     private boolean isSettled() {
         return results.openHosts().isEmpty() && unanswered.isEmpty();
     }
@@ -154,7 +172,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     private Set<String> hostsToAsk() {
         return Stream.concat(
                         Stream.concat(results.openHosts().stream().filter(members::canAnswer), unanswered.stream()),
-                        knowsAll ? Stream.of() : quorum.missing(members))
+                        knowsAll ? Stream.of() : quorum.missing(members::canAnswer))
                 .collect(Collectors.toSet());
     }
 
@@ -174,7 +192,8 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     }
 
     private void answered(String host, ConsumerCodec.Results answer) {
-        quorum.answered(host, answer.entriesHash());
+        answer.entriesHash().ifPresent(hash -> quorum.answered(host, hash));
+        hasLaggard |= answer.entriesHash().isEmpty();
         results.answered(host, answer);
         unanswered.remove(host);
         endIfSettled();
@@ -195,9 +214,9 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     private void endIfSettled() {
         if (!isSettled()) {
             return;
-        } else if (knowsAll || quorum.isReached(members, false)) {
+        } else if (knowsAll || isQuorumReached(false)) {
             proceedAfter(0);
-        } else if (quorum.hasDifferences()) {
+        } else if (quorum.hasDifferences() || hasLaggard) {
             proceedSoon();
         }
     }
@@ -245,7 +264,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
         List<ConsumerResult> report = new ArrayList<>(results.report(members));
         if (!knowsAll && (!asksOnce || Handling.areHandled(report))) {
-            report.addFirst(quorum.describe(members));
+            report.addFirst(describeQuorum());
         }
         if (!unanswered.isEmpty() && Handling.areHandled(report)) {
             String text = "unknown: no answer from " + ReaderText.abridge(List.copyOf(unanswered))

@@ -1,5 +1,6 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerResult.State;
@@ -55,13 +56,15 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     private static final long START_GRACE_MILLIS = 60_000;
 
     /// @param clock milliseconds since 1970
+    /// @param nanos a monotonic clock
     record Context(
             String self,
             NodeLoop node,
             Subscriptions subscriptions,
             ConsumerFiles files,
             ConsumerNotes notes,
-            LongSupplier clock) {
+            LongSupplier clock,
+ LongSupplier nanos) {
 
         /// The origin of the gaps whose records this node cannot name.
         Origin unknownOrigin() {
@@ -76,6 +79,8 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     /// Those of its newest connection since the start of the node.
     TrustedOrigins origins = TrustedOrigins.ANY;
+
+    Runnable onDisconnect = () -> {};
 
     private final Context context;
     private final String name;
@@ -125,7 +130,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         this.progress = new ConsumerProgress(saved.progress());
         this.attempts = new ConsumerAttempts(saved.attempts());
         this.saver = new ConsumerSaver<>(context.node(), context.files()::save, this::snapshot, saved);
-        this.process = new ProcessState(saved.process());
+        this.process = new ProcessState(saved.process(), context.nanos());
         this.lastFailure = saved.lastFailure();
         this.loadedMillis = now();
         this.ignoresBeforeMillis = saved.ignoresBeforeMillis();
@@ -259,8 +264,11 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         connection = client.connection().number();
         isInProcess = client.isInProcess();
         origins = client.connection().origins();
-        process = new ProcessState(client.process());
-        process.connected();
+        if (process.id() != client.process().id() || process.isEnding() && !process.holdsLease()) {
+            process = new ProcessState(client.process(), context.nanos());
+        }
+        process.withdrawEnd();
+        process.connected(client.process(), client.address());
         stoppedMillis = 0;
         isFailing = attempts.haveFailed() && lastFailure.isPresent();
         progress.restart();
@@ -269,7 +277,17 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         return feed;
     }
 
-    private NodeException replaced() {
+    /// The consumer is new, and its process has not connected yet.
+    void starting(ClientProcess first) {
+        process = new ProcessState(first, context.nanos());
+    }
+
+    /// See [LeaseHolder#catchUp]; empty without a connection.
+    Optional<CompletableFuture<Void>> catchUp() {
+        return Optional.ofNullable(feed).map(ConsumerFeed::catchUp);
+    }
+
+    NodeException replaced() {
         return new NodeException(
                 ErrorCode.CONDITION_FAILED, "a newer connection has taken over the consumer '" + name + "'");
     }
@@ -286,7 +304,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         return isOld;
     }
 
-    private void disconnect(NodeException reason) {
+    void disconnect(NodeException reason) {
         if (feed != null) {
             feed.end(reason, false);
         }
@@ -304,6 +322,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         stoppedMillis = now();
         saver.saveSoon();
         countBacklog();
+        onDisconnect.run();
     }
 
     void countBacklog() {
@@ -563,6 +582,17 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     }
 
     ConsumerStatus status() {
+        return doubt().map(text -> entry.status(
+                        context.self(), name, ConsumerStatus.State.STUCK, "out of contact: " + text, lag(), lastFailure, 0, 0))
+                .orElseGet(this::ownStatus);
+    }
+
+    /// A durable consumer needs no signs of life unless it uses leases.
+    private Optional<String> doubt() {
+        return process.doubt().filter(_ -> entry.lifespan().isTemporary() || process.usesLeases());
+    }
+
+    private ConsumerStatus ownStatus() {
         long oldestMillis = waiting.sinceMillis().orElse(now());
         boolean isStuck = lag() > 0 && now() - oldestMillis >= STUCK_AFTER.toMillis();
         ConsumerStatus.State state = feed == null
@@ -622,13 +652,21 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     }
 
     private Result unacknowledged() {
-        ConsumerStatus status = status();
+        return doubt().map(text -> Result.silent(entry.id(), "unknown: " + text)).orElseGet(this::unfinished);
+    }
+
+    private Result unfinished() {
+        ConsumerStatus status = ownStatus();
         State state = switch (status.state()) {
             case STOPPED -> State.STOPPED;
             case FAILING -> State.FAILING;
             case RUNNING, STUCK, UNKNOWN -> State.WAITING;
         };
         boolean isRunning = status.state() == ConsumerStatus.State.RUNNING;
-        return new Result(entry.id(), state, isRunning ? state.label() : status.description(), "", false);
+        String label = process.label()
+                .filter(_ -> entry.lifespan().isTemporary())
+                .map(each -> " (" + each + ")")
+                .orElse("");
+        return Result.of(entry.id(), state, (isRunning ? state.label() : status.description()) + label);
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.protocol.leases.ProcessLease;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerOptions;
@@ -61,7 +63,11 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     /// The last change of each name that has an unfinished one.
     private final Map<String, CompletableFuture<?>> changes = new HashMap<>();
 
+    /// Stands for the leases of an earlier daemon on this host, whose processes this one does not know.
+    private final ProcessLease inherited;
+
     private Runnable changed = () -> {};
+    private boolean isStopping;
     private @Nullable NodeException closeReason;
 
     /// @param mayConnect whether a client with this name may still have credentials
@@ -74,6 +80,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         this.registry = registry;
         this.mayConnect = mayConnect;
         this.log = log;
+        this.inherited = new ProcessLease(context.nanos().getAsLong(), true);
         this.ended = new EndedConsumers(context.node(), context.files());
         registry.setLocal(this);
         context.files().load().stream()
@@ -93,6 +100,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
 
     private LocalConsumer add(SavedConsumer saved) {
         LocalConsumer consumer = new LocalConsumer(context, saved);
+        consumer.onDisconnect = () -> context.node().tryPost(() -> endIfOver(consumer));
         consumers
                 .computeIfAbsent(saved.name(), name -> new NamedConsumer(name, saved.entry()))
                 .add(consumer);
@@ -113,7 +121,8 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     }
 
     public boolean exists(String name, long process) {
-        return find(name, process).isPresent() && !changes.containsKey(name);
+        return find(name, process).filter(each -> !(each.process().isCache() && each.process().hasEnded())).isPresent()
+                && !changes.containsKey(name);
     }
 
     private Optional<LocalConsumer> find(String name, long process) {
@@ -133,7 +142,44 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
 
     /// The registry must be loaded, unless the consumer [#exists].
     public CompletableFuture<ConsumerStream> open(ConsumerOptions options, ConsumerClient client) {
-        return change(options.name(), () -> {
+        return change(options.name(), () -> displace(options, client).thenCompose(_ -> openNow(options, client)));
+    }
+
+    /// A durable consumer gets another process only when the earlier one is no longer current.
+    private CompletableFuture<Void> displace(ConsumerOptions options, ConsumerClient client) {
+        LocalConsumer earlier = find(options.name(), client.process().id()).orElse(null);
+        if (options.isTemporary() || earlier != null && earlier.entry().lifespan().isTemporary()) {
+            return CompletableFuture.completedFuture(null);
+        } else if (earlier == null) {
+            Known<ConsumerEntry> former = registry.entries().of(context.self()).get(options.name());
+            return LoopPolling.until(
+                    context.node(),
+                    () -> former == null
+                            || former.entry().lifespan().lease().isEmpty()
+                            || !inherited.isHeld(context.nanos().getAsLong()));
+        }
+        prepareTakeOver(earlier, options, client);
+        return earlier.process().id() == client.process().id()
+                ? CompletableFuture.completedFuture(null)
+                : endLeases(List.of(earlier), earlier.replaced());
+    }
+
+    /// A process gives up its lease when it learns the reason.
+    private CompletableFuture<Void> endLeases(List<LocalConsumer> all, NodeException reason) {
+        List<LocalConsumer> holders =
+                all.stream().filter(each -> each.process().holdsLease()).toList();
+        holders.forEach(each -> each.disconnect(reason));
+        return LoopPolling.until(
+                context.node(), () -> holders.stream().noneMatch(each -> each.process().holdsLease()));
+    }
+
+    private CompletableFuture<ConsumerStream> openNow(ConsumerOptions options, ConsumerClient client) {
+            if (closeReason != null || isStopping && client.process().lease() == Lease.ENFORCED) {
+                throw Objects.requireNonNullElseGet(closeReason, NodeException::stopped);
+            }
+            find(options.name(), client.process().id())
+                    .filter(each -> each.process().isCache())
+                    .ifPresent(this::endIfOver);
             NamedConsumer named = consumers.get(options.name());
             if (named != null && named.isTemporary() != options.isTemporary()) {
                 throw new NodeException(
@@ -144,7 +190,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             Optional<ConsumerEntry> published = Optional.ofNullable(named).map(NamedConsumer::entry);
             Optional<LocalConsumer> existing =
                     find(options.name(), client.process().id());
-            existing.ifPresent(each -> prepareTakeOver(each, options, client));
+            existing.filter(_ -> options.isTemporary()).ifPresent(each -> prepareTakeOver(each, options, client));
             LocalConsumer consumer = existing.orElseGet(() -> create(options, client));
             return store(consumer, consumer.entry().with(client.name(), options), published, existing.isEmpty())
                     .whenComplete((_, failure) -> {
@@ -152,10 +198,11 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
                                 && existing.isEmpty()
                                 && NodeException.of(failure).code() != ErrorCode.OUTCOME_UNKNOWN) {
                             drop(consumer, removed(consumer.name()));
+                        } else if (failure != null && existing.isEmpty()) {
+                            consumer.process().disconnected(false);
                         }
                     })
                     .thenApply(_ -> connect(consumer, client, existing.isEmpty()));
-        });
     }
 
     private void prepareTakeOver(LocalConsumer consumer, ConsumerOptions options, ConsumerClient client) {
@@ -216,6 +263,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         }
         NewConsumer start = new NewConsumer(context, options, client, earlier);
         LocalConsumer consumer = add(predecessor.map(start::succeed).orElseGet(start::begin));
+        consumer.starting(client.process());
         consumer.predecessor = predecessor.map(each -> each.process().id()).orElse(0L);
         findClosedLogs(consumer);
         consumer.saver().save().thenAccept(problem -> {
@@ -288,7 +336,9 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         } else if (find(consumer.name(), consumer.process().id()).orElse(null) != consumer) {
             throw new NodeException(ErrorCode.NOT_READY, "the consumer has ended meanwhile; connect again");
         }
-        return consumer.connect(client, isNew);
+        ConsumerStream stream = consumer.connect(client, isNew);
+        registry.entries().publish(); // the process can use leases in another way than the others
+        return stream;
     }
 
     /// See [dev.rumor.api.Consumers#acknowledge].
@@ -355,8 +405,87 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             if (each.process().id() == process) {
                 each.process().ending();
                 each.saver().saveSoon();
+                if (each.process().place().isEmpty()) {
+                    each.disconnect(new NodeException(ErrorCode.STOPPED, "the process has announced its end"));
+                }
+                endIfOver(each);
             }
         }
+    }
+
+    /// See [dev.rumor.api.NodeApi#processRefused].
+    public void refused(long process) {
+        all().stream()
+                .flatMap(each -> each.states().stream())
+                .filter(each -> each.id() == process)
+                .forEach(ProcessState::refused);
+    }
+
+    // --- leases
+
+    /// Takes the request as a sign of life.
+    public Optional<LeaseHolder> findHolder(long process) {
+        Optional<LocalConsumer> found =
+                processes().stream().filter(each -> each.process().id() == process).findAny();
+        found.ifPresent(LocalConsumer::heard);
+        return found.map(consumer -> new Holder(consumer, consumer.process()));
+    }
+
+    private final class Holder implements LeaseHolder {
+        private final LocalConsumer consumer;
+        private final ProcessState process;
+
+        Holder(LocalConsumer consumer, ProcessState process) {
+            this.consumer = consumer;
+            this.process = process;
+        }
+
+        @Override
+        public boolean mayHoldLease() {
+            return registry.grants(consumer.name());
+        }
+
+        @Override
+        public CompletableFuture<Void> catchUp() {
+            CompletableFuture<Void> caughtUp =
+                    consumer.catchUp().orElseGet(() -> CompletableFuture.failedFuture(NodeException.stopped()));
+            SavedProcess saved = consumer.saver().saved().process();
+            // The file has a durable consumer already, but can still name its earlier process.
+            return saved.id() == process.id() && saved.lease() != Lease.NONE && !saved.phase().equals("closed")
+                    ? caughtUp
+                    : consumer.saver()
+                            .save()
+                            .thenCompose(problem -> problem.isEmpty() ? caughtUp : new CompletableFuture<>());
+        }
+
+        @Override
+        public boolean renew(long askedNanos, boolean isGranted) {
+            return process.renew(askedNanos, isGranted);
+        }
+    }
+
+    /// A node that is about to stop ends the streams of its caches, which then give up their leases.
+    public void setStopping(boolean stops) {
+        isStopping = stops;
+        processes().stream()
+                .filter(each -> stops && each.process().isCache())
+                .forEach(each -> each.disconnect(NodeException.stopped()));
+    }
+
+    public boolean hasCacheWithLease() {
+        return processes().stream()
+                .anyMatch(each -> each.process().isCache() && each.process().holdsLease() && !each.isInProcess());
+    }
+
+    @Override
+    public boolean hasLease() {
+        return all().stream().flatMap(each -> each.states().stream()).anyMatch(ProcessState::holdsLease);
+    }
+
+    @Override
+    public Lease lease(String name) {
+        NamedConsumer named = consumers.get(name);
+        return named == null ? Lease.NONE : ProcessState.leaseOf(named.states());
     }
 
     // --- removals
@@ -418,10 +547,12 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             if (named == null || named.entry().id() != id) {
                 return CompletableFuture.completedFuture(null);
             }
-            named.isRemoved = true;
-            registry.entries().claim(name);
-            return registry.entries()
-                    .publish()
+            return endLeases(named.processes(), removed(name))
+                    .thenCompose(_ -> {
+                        named.isRemoved = true;
+                        registry.entries().claim(name);
+                        return registry.entries().publish();
+                    })
                     .whenComplete((_, _) -> named.isRemoved = false)
                     .thenCompose(_ -> {
                         log.info("removed the consumer '{}' {}", name, cause);
@@ -512,7 +643,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             } else if (entry.lifespan().isTemporary()) {
                 consumers
                         .computeIfAbsent(each.name(), name -> new NamedConsumer(name, entry))
-                        .await(entry.lifespan());
+                        .await(entry.lifespan(), context.nanos());
                 context.notes().forgetSidecars(each.name(), entry.lifespan().awaited());
             } else if (registry.isCurrent(each)) {
                 log.warn(
@@ -550,8 +681,8 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             each.tick(isReady);
             if (each.hasExpired() && !changes.containsKey(each.name())) {
                 forget(each, "it has expired");
-            } else if (each.entry().lifespan().isTemporary() && each.process().hasEnded()) {
-                end(each);
+            } else {
+                endIfOver(each);
             }
         }
         for (NamedConsumer each : List.copyOf(all())) {
@@ -563,8 +694,16 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     }
 
     /// The program of a sidecar that has not announced its end can still be running.
-    private void end(LocalConsumer consumer) {
+    private void endIfOver(LocalConsumer consumer) {
         ProcessState process = consumer.process();
+        if (!consumer.entry().lifespan().isTemporary()
+                || !process.hasEnded()
+                || closeReason != null
+                || find(consumer.name(), process.id()).orElse(null) != consumer) {
+            return;
+        } else if (process.isCache() && !process.isEnding()) {
+            log.info("ended {} of the cache '{}', whose lease has expired", process.label().orElse("a process"), consumer.name());
+        }
         if (!process.place().isEmpty() && !process.isEnding() && !hasSuccessor(consumer)) {
             consumer.noteDropped("its sidecar has not returned");
             context.notes().setForgotten(consumer.name(), process.place(), true);
@@ -573,15 +712,14 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
                 consumer,
                 new NodeException(
                         ErrorCode.NOT_READY,
-                        "the temporary consumer has ended after " + ProcessState.SILENCE_SECONDS
-                                + " s without a sign of life; connect again"));
+"the temporary consumer has ended without a sign of life; connect again"));
     }
 
     /// The node stops, so the temporary consumers whose programs have closed them or end with it end now.
     public void endClosed() {
         processes().stream()
                 .filter(each -> each.entry().lifespan().isTemporary()
-                        && (each.isInProcess() || !each.process().mayRun()))
+                        && (each.isInProcess() || !each.process().mayRun() || each.process().isCache() && !each.process().holdsLease()))
                 .forEach(each -> drop(each, NodeException.stopped()));
     }
 

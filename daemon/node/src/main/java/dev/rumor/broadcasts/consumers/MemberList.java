@@ -38,7 +38,7 @@ public record MemberList(SortedMap<String, MemberStatus> byName) {
     }
 
     /// The members that count for a majority. While none is active, the cluster is starting.
-    List<MemberStatus> voters() {
+    private List<MemberStatus> voters() {
         List<MemberStatus> active = byName.values().stream()
                 .filter(each -> each.member().isActive())
                 .toList();

@@ -1,5 +1,6 @@
 package dev.rumor.broadcasts.consumers;
 
+import java.util.function.LongSupplier;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.TopicPatterns;
@@ -90,8 +91,8 @@ final class NamedConsumer {
         updateEntry();
     }
 
-    void await(Lifespan lifespan) {
-        lifespan.awaited().forEach(each -> awaited.add(new ProcessState(each)));
+    void await(Lifespan lifespan, LongSupplier nanos) {
+        lifespan.awaited().forEach(each -> awaited.add(new ProcessState(each, nanos)));
     }
 
     /// Call this each second while the node is ready. Returns whether an awaited process has ended.
@@ -138,6 +139,12 @@ final class NamedConsumer {
         }
     }
 
+    /// Also those of which the node has only the entry.
+    List<ProcessState> states() {
+        return Stream.concat(processes.stream().map(LocalConsumer::process), awaited.stream())
+                .toList();
+    }
+
     /// See [ConsumerRegistry.Local#running].
     List<SavedProcess> running() {
         return Stream.concat(
@@ -179,12 +186,15 @@ final class NamedConsumer {
         if (!isTemporary()) {
             return processes.getFirst().result(record);
         }
-        Stream<Result> ofAwaited = awaited.isEmpty()
+        Stream<Result> ofAwaited = awaited.stream().allMatch(ProcessState::hasEnded)
                 ? Stream.of()
-                : Stream.of(Result.of(entry.id(), ConsumerResult.State.STOPPED, NOT_CONNECTED));
+                : Stream.of(ProcessState.doubtOf(awaited)
+                        .map(text -> Result.silent(entry.id(), "unknown: " + text))
+                        .orElseGet(() -> Result.of(entry.id(), ConsumerResult.State.STOPPED, NOT_CONNECTED)));
         List<Result> all = Stream.concat(
                         processes.stream()
-                                .filter(each -> each.entry().topics().matches(record.topic()))
+                                .filter(each -> !each.process().hasEnded())
+.filter(each -> each.entry().topics().matches(record.topic()))
                                 .map(each -> each.result(record)),
                         ofAwaited)
                 .filter(each -> !each.beganLater())

@@ -96,7 +96,7 @@ record NewConsumer(
                 Optional.empty(),
                 context.clock().getAsLong(),
                 0,
-                new ProcessState(client.process()).save(),
+                new ProcessState(client.process(), context.nanos()).save(),
                 attempts);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.internal.ConsumerResults;
@@ -30,6 +31,8 @@ final class WaitResults<T extends ProgramEntry<T>> {
     private static final Comparator<ConsumerResult> ORDER =
             Comparator.comparing(ConsumerResult::host).thenComparing(ConsumerResult::name);
 
+    private static final String ENDED = "removed: its processes have ended without a result";
+
     private record Key(String host, String name, long id) {}
 
     private final ConsumerRegistry<T> registry;
@@ -45,6 +48,9 @@ final class WaitResults<T extends ProgramEntry<T>> {
     /// The consumers without a settled result, by host. No set is empty.
     private final Map<String, Set<Key>> open = new HashMap<>();
 
+    /// The consumers that were settled without their host. A later entry can bring them back.
+    private final Set<Key> gone = new HashSet<>();
+
     /// The failures of former consumers and processes. They fail no wait, because a wait is for running programs.
     private final List<ConsumerResult> failures = new ArrayList<>();
 
@@ -58,16 +64,20 @@ final class WaitResults<T extends ProgramEntry<T>> {
 
     /// Adds the concerned consumers in the registry, and returns whether one is new.
     boolean addAll(MemberList members) {
-        int before = known.size();
-        registry.counting(members)
-                .filter(each -> awaited.concerns(each.entry()))
-                .forEach(each -> {
-                    Key key = new Key(each.host(), each.name(), kind.id(each));
-                    if (known.putIfAbsent(key, each) == null) {
-                        open.computeIfAbsent(key.host(), _ -> new HashSet<>()).add(key);
-                    }
-                });
-        return known.size() > before;
+        boolean hasNew = false;
+        for (Known<T> each : registry.entries().all().toList()) {
+            Key key = new Key(each.host(), each.name(), kind.id(each));
+            if ((!known.containsKey(key) || gone.contains(key))
+                    && awaited.concerns(each.entry())
+                    && registry.isAwaited(each, members)) {
+                known.put(key, each);
+                gone.remove(key);
+                results.remove(key);
+                open.computeIfAbsent(key.host(), _ -> new HashSet<>()).add(key);
+                hasNew = true;
+            }
+        }
+        return hasNew;
     }
 
     List<T> entries() {
@@ -86,17 +96,20 @@ final class WaitResults<T extends ProgramEntry<T>> {
                 set(key, Result.of(key.id(), State.UNKNOWN, ClusterConsumers.UNDECODABLE));
             } else if (current == null || kind.id(current) != key.id() || !awaited.concerns(current.entry())) {
                 Known<T> last = Objects.requireNonNull(known.get(key));
+                gone.add(key);
                 // Only its host deletes an entry that has a time limit.
                 set(
                         key,
                         last.lifetime().isWhileUp() && registry.isOfFormerMember(last)
                                 ? hostGone(key)
                                 : removed(key, last));
-            } else if (registry.counts(current, members.contains(key.host()))) {
+            } else if (registry.isAwaited(current, members)) {
                 known.put(key, current);
             } else {
                 Lifespan lifespan = current.entry().lifespan();
-                set(key, lifespan.isTemporary() && lifespan.hasEnded() ? Result.ended(key.id()) : hostGone(key));
+                boolean hasEnded = lifespan.isTemporary() && lifespan.hasEnded() || lifespan.leaseKind() == Lease.ENFORCED;
+                gone.add(key);
+                set(key, hasEnded ? Result.ended(key.id()) : hostGone(key));
             }
         }
     }
@@ -142,7 +155,7 @@ final class WaitResults<T extends ProgramEntry<T>> {
         }
     }
 
-    /// Sorted by host and name. The end of a process fails no wait, even if no other consumer is left.
+    /// Sorted by host and name. The end of a process fails a wait only if no other consumer is left.
     List<ConsumerResult> report(MemberList members) {
         List<ConsumerResult> shown = new ArrayList<>();
         List<ConsumerResult> ended = new ArrayList<>();
@@ -152,7 +165,7 @@ final class WaitResults<T extends ProgramEntry<T>> {
             Result answer = results.get(each.getKey());
             boolean isSilent = answer == null || !answer.isSettled() && !members.canAnswer(consumer.host());
             Result result = answer == null || isSilent
-                    ? Result.of(each.getKey().id(), State.UNKNOWN, members.describeSilence(consumer.host()))
+                    ? Result.of(each.getKey().id(), State.UNKNOWN, describeSilence(consumer, members))
                     : answer;
             replyBytes += result.reply().getBytes(StandardCharsets.UTF_8).length;
             ConsumerResult line = line(consumer, result, replyBytes <= MAX_REPLY_BYTES);
@@ -161,7 +174,8 @@ final class WaitResults<T extends ProgramEntry<T>> {
             if (!isOmitted && !result.beganLater()) {
                 shown.add(line);
             } else if (!asksOnce && result.state() == State.HANDLED && awaited.follows(consumer)) {
-                ended.add(line);
+                ended.add(ConsumerMapper.withDetails(
+                        ConsumerResults.result(line.host(), line.name(), State.REMOVED, ENDED), "", 1, true));
             }
         }
         // As for the processes of a temporary consumer, the worst result of a name counts.
@@ -173,6 +187,12 @@ final class WaitResults<T extends ProgramEntry<T>> {
         return (shown.isEmpty() ? ended : shown).stream().sorted(ORDER).toList();
     }
 
+    private String describeSilence(Known<T> consumer, MemberList members) {
+        return members.contains(consumer.host()) || registry.counts(consumer, false)
+                ? members.describeSilence(consumer.host())
+                : "unknown: its host was removed, but it may still hold a lease";
+    }
+
     private ConsumerResult line(Known<T> consumer, Result result, boolean withReply) {
         boolean isHandled = result.state() == State.HANDLED;
         String description = awaited.showsDetails(consumer.entry())
@@ -182,6 +202,6 @@ final class WaitResults<T extends ProgramEntry<T>> {
                 ConsumerResults.result(consumer.host(), kind.name(consumer), result.state(), description),
                 withReply ? result.reply() : "",
                 isHandled ? result.processes() : 1,
-                isHandled && result.beganLater());
+                false);
     }
 }

@@ -7,9 +7,9 @@
 /// |---|---|
 /// | `ConsumerRegistry` | the entries of all members, and which of them count |
 /// | `ClusterConsumers` | lists, removes and waits |
-/// | `HandlingWait`, `WaitResults`, `EntryQuorum` | one wait: its questions, its results, and whether it knows all
-/// entries |
-/// | `ProcessState`, `AwaitedProcesses` | whether a process may still be running |
+/// | `HandlingWait`, `WaitResults` | one wait: its questions, and its results |
+/// | `ProcessState` | whether a process may still be running |
+/// | `LeasesFeature`, `Renewals` | run [dev.rumor.protocol.leases.Leases], and grant the leases of the processes |
 /// | `ConsumerSaver`, `ConsumerFiles` | decide when to save a file, and write it |
 ///
 /// These are only for the consumers of broadcasts:

@@ -121,6 +121,11 @@ public final class LogReader implements AutoCloseable {
         return position.isDone();
     }
 
+    /// Whether its caller has received all records of the node. Call this on the event loop.
+    public boolean hasSentAll() {
+        return position.isDone() && batch.isEmpty();
+    }
+
     /// Whether a gap is known to follow. Call this on the event loop.
     public boolean hasGapAhead() {
         return position.hasUnknownAhead();

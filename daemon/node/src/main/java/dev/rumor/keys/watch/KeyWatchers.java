@@ -180,6 +180,18 @@ public final class KeyWatchers {
         });
     }
 
+    /// Passes the waiting changes to the watchers. Any thread can call this method.
+    ///
+    /// @param distributed runs before any watcher has sent them
+    /// @param sent runs when each watcher has answered the request that it has now, if it has anything to send
+    public void distribute(Runnable distributed, Runnable sent) {
+        executor.execute(() -> {
+            distribute();
+            distributed.run();
+            executor.execute(sent);
+        });
+    }
+
     public KeyWaiters waiters() {
         return waiters;
     }

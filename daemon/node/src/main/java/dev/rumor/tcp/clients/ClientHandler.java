@@ -561,7 +561,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         Runnable open = () -> open(
                 id,
                 rollouts.watch(reader, watch),
-                rollouts::follow,
+                batches -> rollouts.follow(jobs.follow(batches)),
                 batches -> requestKeys(id, watch.follows(), batches));
         CompletableFuture<Void> registered = jobs.registered();
         if (session.isReady() && registered.state() == Future.State.SUCCESS) {

@@ -1,5 +1,7 @@
 package dev.rumor.tcp.clients;
 
+import dev.rumor.api.Batches;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
@@ -39,6 +41,11 @@ final class JobHandler {
     /// A job gets no keys until a wait on any member would count it.
     CompletableFuture<Void> registered() {
         return connection.map(JobConnection::registered).orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    /// Lets the job see the batches of its watch.
+    Batches<KeyBatch> follow(Batches<KeyBatch> batches) {
+        return connection.map(open -> open.follow(batches)).orElse(batches);
     }
 
     /// Call this for each batch of a read.

@@ -1,5 +1,6 @@
 package dev.rumor.wire.entries;
 
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.proto.entries.v1.LifespanValue;
 import dev.rumor.wire.frame.FieldLimits;
 import java.util.List;
@@ -8,10 +9,10 @@ import org.jspecify.annotations.NullMarked;
 
 /// How long a consumer or a job counts; see `LifespanValue` in consumers.proto.
 @NullMarked
-public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeaving, List<SavedProcess> processes) {
+public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeaving, List<SavedProcess> processes, Optional<LeaseMark> lease) {
 
-    public static final Lifespan DURABLE = new Lifespan(false, false, false, List.of());
-    public static final Lifespan TEMPORARY = new Lifespan(true, false, false, List.of());
+    public static final Lifespan DURABLE = new Lifespan(false, false, false, List.of(), Optional.empty());
+    public static final Lifespan TEMPORARY = new Lifespan(true, false, false, List.of(), Optional.empty());
 
     public static final int MAX_PROCESSES = 1_024;
 
@@ -26,7 +27,11 @@ public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeavi
 
     /// The processes that a new daemon without files waits for.
     public List<SavedProcess> awaited() {
-        return processes.isEmpty() ? List.of(SavedProcess.UNLISTED) : processes;
+        return processes.isEmpty() ? List.of(SavedProcess.unlisted(leaseKind())) : processes;
+    }
+
+    public Lease leaseKind() {
+        return lease.map(LeaseMark::kind).orElse(Lease.NONE);
     }
 
     static FieldLimits addLimits(FieldLimits limits) {
@@ -42,8 +47,8 @@ public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeavi
                         .setEphemeral(isEphemeral)
                         .setLeaving(isLeaving)
                         .addAllProcesses(
-                                processes.stream().map(SavedProcess::toProtobuf).toList())
-                        .build());
+                                processes.stream().map(SavedProcess::toProtobuf).toList()))
+                .map(value -> lease.map(each -> value.setLease(each.toProtobuf())).orElse(value).build());
     }
 
     static Lifespan of(LifespanValue value) {
@@ -51,6 +56,7 @@ public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeavi
                 value.getTemporary(),
                 value.getEphemeral(),
                 value.getLeaving(),
-                value.getProcessesList().stream().map(SavedProcess::of).toList());
+                value.getProcessesList().stream().map(SavedProcess::of).toList(),
+ Optional.of(value.getLease()).filter(_ -> value.hasLease()).map(LeaseMark::of));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.wire.questions;
 
+import java.util.OptionalLong;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.rumor.client.ConsumerOptions;
@@ -71,11 +72,12 @@ public final class ConsumerCodec {
     /// @param id see [dev.rumor.wire.entries.ConsumerEntry]
     /// @param beganLater see `HandlingAnswer` in questions.proto
     /// @param processes more than one only for a temporary consumer or job
+    /// @param isSilent see [#silent]
     public record Result(
-            long id, ConsumerResult.State state, String description, String reply, boolean beganLater, int processes) {
+            long id, ConsumerResult.State state, String description, String reply, boolean beganLater, int processes, boolean isSilent) {
 
         public Result(long id, ConsumerResult.State state, String description, String reply, boolean beganLater) {
-            this(id, state, description, reply, beganLater, 1);
+            this(id, state, description, reply, beganLater, 1, false);
         }
 
         public static Result of(long id, ConsumerResult.State state, String description) {
@@ -87,21 +89,26 @@ public final class ConsumerCodec {
             return new Result(id, ConsumerResult.State.HANDLED, "ended", "", true);
         }
 
+        /// For a process that is out of contact, and can still report a result.
+        public static Result silent(long id, String description) {
+            return new Result(id, ConsumerResult.State.UNKNOWN, description, "", false, 1, true);
+        }
+
         /// A member can claim any number.
         public Result withProcesses(long count) {
             return new Result(
-                    id, state, description, reply, beganLater, Math.clamp(count, 1, ConsumerOptions.MAX_TEMPORARY));
+                    id, state, description, reply, beganLater, Math.clamp(count, 1, ConsumerOptions.MAX_TEMPORARY), isSilent);
         }
 
         /// Whether another question would get the same answer.
         public boolean isSettled() {
-            return state.isFinal() || state == ConsumerResult.State.UNKNOWN;
+            return state.isFinal() || state == ConsumerResult.State.UNKNOWN && !isSilent;
         }
     }
 
-    /// @param entriesHash see [dev.rumor.keys.replica.MemberEntries#hash]
+    /// @param entriesHash see [dev.rumor.keys.replica.MemberEntries#hash]; empty if the member lacks the records
     /// @param ended of former consumers and processes, by name
-    public record Results(List<Result> all, Map<String, Result> ended, long entriesHash) {}
+    public record Results(List<Result> all, Map<String, Result> ended, OptionalLong entriesHash) {}
 
     /// @param client empty for an admin
     public record Dismissal(String host, String name, Optional<String> client) {}
@@ -166,14 +173,15 @@ public final class ConsumerCodec {
                 .toList();
     }
 
-    public static byte[] encodeResults(List<Result> results, Map<String, Result> ended, long entriesHash) {
-        HandlingAnswer.Builder answer = HandlingAnswer.newBuilder().setEntriesHash(entriesHash);
+    public static byte[] encodeResults(List<Result> results, Map<String, Result> ended, OptionalLong entriesHash) {
+        HandlingAnswer.Builder answer = HandlingAnswer.newBuilder();
+        entriesHash.ifPresent(answer::setEntriesHash);
         results.forEach(each -> answer.addResultsBuilder()
                 .setId(each.id())
                 .setState(each.state().label())
                 .setDescription(each.description())
                 .setReply(each.reply())
-                .setBeganLater(each.beganLater())
+                .setBeganLater(each.beganLater()).setSilent(each.isSilent())
                 .setFurtherProcesses(each.processes() - 1));
         ended.forEach((name, each) -> answer.addEndedBuilder()
                 .setName(name)
@@ -208,7 +216,7 @@ public final class ConsumerCodec {
                                         each -> ConsumerOptions.checkName(each.getName()),
                                         ConsumerCodec::result,
                                         (first, _) -> first)),
-                        answer.getEntriesHash()));
+                        answer.hasEntriesHash() ? OptionalLong.of(answer.getEntriesHash()) : OptionalLong.empty()));
     }
 
     private static Result result(HandlingAnswer.Result result) {
@@ -217,7 +225,7 @@ public final class ConsumerCodec {
                         ConsumerMessages.resultState(result.getState()),
                         result.getDescription(),
                         result.getReply(),
-                        result.getBeganLater())
+                        result.getBeganLater(), 1, result.getSilent())
                 .withProcesses(result.getFurtherProcesses() + 1L);
     }
 

@@ -1,5 +1,7 @@
 package dev.rumor.wire.questions;
 
+import dev.rumor.client.ConsumerResult;
+import java.util.OptionalLong;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.JobMessages;
@@ -89,8 +91,9 @@ public final class JobCodec {
     }
 
     /// @param answers by the id of the job
-    public static byte[] encodeAnswers(Map<Long, Answer> answers, long entriesHash) {
-        JobsReply.Builder reply = toProtobuf(answers).setEntriesHash(entriesHash);
+    public static byte[] encodeAnswers(Map<Long, Answer> answers, OptionalLong entriesHash) {
+        JobsReply.Builder reply = toProtobuf(answers);
+        entriesHash.ifPresent(reply::setEntriesHash);
         if (reply.build().getSerializedSize() > Message.QueryAnswer.MAX_BYTES) {
             reply.getJobsBuilderList().forEach(JobCodec::shorten);
         }
@@ -116,6 +119,15 @@ public final class JobCodec {
         return reply;
     }
 
+    /// A job never forgets a result, so only its silence makes one unknown.
+    private static ConsumerCodec.Result result(JobsReply.Job job) {
+        ConsumerResult.State state = ConsumerMessages.resultState(job.getState());
+        return state == ConsumerResult.State.UNKNOWN
+                ? ConsumerCodec.Result.silent(job.getId(), job.getDescription())
+                : ConsumerCodec.Result.of(job.getId(), state, job.getDescription())
+                        .withProcesses(job.getFurtherProcesses() + 1L);
+    }
+
     public static Optional<Map<Long, Answer>> decodeAnswers(byte[] content) {
         return ProtobufCodec.tryParse(content, LIMITS, JobsReply.getDefaultInstance(), reply -> {
             Map<Long, Answer> answers = new HashMap<>();
@@ -135,13 +147,9 @@ public final class JobCodec {
                 JobsReply.getDefaultInstance(),
                 reply -> new ConsumerCodec.Results(
                         reply.getJobsList().stream()
-                                .map(each -> ConsumerCodec.Result.of(
-                                                each.getId(),
-                                                ConsumerMessages.resultState(each.getState()),
-                                                each.getDescription())
-                                        .withProcesses(each.getFurtherProcesses() + 1L))
-                                .toList(),
+                                .map(JobCodec::result)
+.toList(),
                         Map.of(),
-                        reply.getEntriesHash()));
+                        reply.hasEntriesHash() ? OptionalLong.of(reply.getEntriesHash()) : OptionalLong.empty()));
     }
 }

@@ -70,7 +70,7 @@ class LocalConsumerTest {
     private ConsumerStream stream;
 
     private static ConsumerClient client(String name, ClientProcess process) {
-        return new ConsumerClient(name, new ConsumerConnection(process, 0, false), false, Optional::empty);
+        return new ConsumerClient(name, "", new ConsumerConnection(process, 0, false), false, Optional::empty);
     }
 
     @BeforeEach
@@ -79,10 +79,10 @@ class LocalConsumerTest {
         TcpHost host = AssembledNode.of(node).tcp();
         ConsumerFiles files = new ConsumerFiles(Optional.empty(), NOPLogger.NOP_LOGGER);
         var context = new LocalConsumer.Context(
-                "n1", host, host.subscriptions(), files, new ConsumerNotes(host, files, clock::get), clock::get);
+                "n1", host, host.subscriptions(), files, new ConsumerNotes(host, files, clock::get), clock::get, () -> clock.get() * 1_000_000);
         MemberQueries queries = new MemberQueries(new LoopQueryHost(host.node(), host::send, host.loop(), null));
         var parts = new ConsumerRegistry.Parts(
-                host, "n1", AssembledNode.of(node).api().keys(), queries, true);
+                host, "n1", AssembledNode.of(node).api().keys(), queries, AssembledNode.of(node).api().leases(), true);
         local = onLoop(() -> {
             var registry = new ConsumerRegistry<>(
                     parts,
@@ -93,7 +93,7 @@ class LocalConsumerTest {
             registry.entries().entriesChanged(List.of(), true);
             return consumers;
         });
-        answers = new ConsumerAnswers(local, context, () -> 0);
+        answers = new ConsumerAnswers(local, context, () -> 0, host.node()::stored);
         findings = new ConsumerFindings(context, local, queries);
         stream = onLoop(() -> local.open(ConsumerOptions.of("purge"), CLIENT)).join();
     }
@@ -292,7 +292,7 @@ class LocalConsumerTest {
 
     private ConsumerClient connect(long number) {
         var client = new ConsumerClient(
-                "web", new ConsumerConnection(new ClientProcess(1, "", false), number, false), false, Optional::empty);
+                "web", "", new ConsumerConnection(new ClientProcess(1, "", false), number, false), false, Optional::empty);
         stream = open(ConsumerOptions.of("purge"), client);
         return client;
     }
@@ -566,7 +566,7 @@ class LocalConsumerTest {
                 0,
                 false,
                 "",
-                new Lifespan(true, true, processes.length > 0, List.of(processes)));
+                new Lifespan(true, true, processes.length > 0, List.of(processes), Optional.empty()));
         onLoop(() -> {
             local.adopt(List.of(
                     new MemberEntries.Known<>(new Origin("n1", 1), "cache", entry, 0, Lifetime.WHILE_UP, 0, true)));
@@ -576,7 +576,7 @@ class LocalConsumerTest {
 
     @Test
     void aCrashedSidecarStillCountsAfterAnEphemeralRestartAndItsSuccessorGetsAGap() {
-        adopt(new SavedProcess(1, "pod-1", "crashed", 10));
+        adopt(new SavedProcess(1, "pod-1", "crashed", 10, 0, ClientProcess.Lease.NONE));
         pass(60, true);
         assertThat(after(Duration.ZERO).state()).isEqualTo(ConsumerStatus.State.STOPPED);
         stream = startTemporary(ClientProcess.create("pod-1", true));

@@ -37,9 +37,6 @@ public final class HandlingPrinter {
                 + Quantity.number(Handling.hosts(results))
                 + (results.stream().anyMatch(each -> each.host().isEmpty()) ? " known hosts" : " hosts")
                 + describeProcesses(results));
-        if (!results.isEmpty() && results.stream().allMatch(ConsumerResult::hasEnded)) {
-            out.println("  no process has reported a result, because all of them have ended");
-        }
         Table unhandled = new Table();
         for (ConsumerResult each : Handling.unhandled(results)) {
             if (each.host().isEmpty()) {
