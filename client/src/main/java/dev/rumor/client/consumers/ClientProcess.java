@@ -40,7 +40,8 @@ public record ClientProcess(long id, String place, boolean isTemporary, long pid
 
     /// Stands for the calling process.
     public static ClientProcess create(String place, boolean isTemporary) {
-        return new ClientProcess(newId(), place, isTemporary, ProcessHandle.current().pid(), Lease.NONE);
+        return new ClientProcess(
+                newId(), place, isTemporary, ProcessHandle.current().pid(), Lease.NONE);
     }
 
     public ClientProcess with(Lease other) {
@@ -48,7 +49,11 @@ public record ClientProcess(long id, String place, boolean isTemporary, long pid
     }
 
     public static ClientProcess fromProtobuf(ProcessSpec process) {
-        return new ClientProcess(process.getId(), process.getPlace(), process.getTemporary(), process.getPid(),
+        return new ClientProcess(
+                process.getId(),
+                process.getPlace(),
+                process.getTemporary(),
+                process.getPid(),
                 Lease.of(process.getLeased(), process.getCache() && process.getTemporary()));
     }
 

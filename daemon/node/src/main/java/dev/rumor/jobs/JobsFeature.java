@@ -110,7 +110,7 @@ public final class JobsFeature implements NodeFeature {
         return saver.saved().stream()
                 .filter(each -> each.id() == LocalJobs.id(name))
                 .flatMap(each -> each.processes().stream())
-                .anyMatch(each -> each.id() == process && !each.phase().equals("closed"));
+                .anyMatch(each -> each.id() == process && each.mayHoldLease());
     }
 
     public ClusterConsumers<JobEntry, JobCodec.Answer> cluster() {

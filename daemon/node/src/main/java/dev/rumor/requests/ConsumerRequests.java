@@ -164,7 +164,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     @Override
     public CompletableFuture<Renewal> renew(long process, long timeMillis) {
-        return session.start(answer -> answer.runOnLoop(() -> local().findHolder(process)
+        return session.start(answer -> answer.runOnLoop(() -> local().leases().findHolder(process)
                 .or(() -> session.parts.jobs().findHolder(process))
                 .ifPresentOrElse(
                         holder -> session.parts.leases().renewals().renew(process, holder, timeMillis, answer),

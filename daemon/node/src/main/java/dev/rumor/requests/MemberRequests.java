@@ -48,6 +48,7 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                     () -> {
                         answer.succeeded(parts.node().view().name());
                         parts.consumers().local().memberLeft();
+                        parts.leases().memberLeft();
                         parts.jobs().memberLeft();
                         parts.restarts().memberLeft();
                         parts.node().close();

@@ -28,7 +28,7 @@ record ProgramsAtStop(NodeRequests parts) {
         long deadline = System.nanoTime() + CLOSE_TIME.toNanos();
         BooleanSupplier mayStop = () -> !parts.node().view().hasPeers()
                 || deadline - System.nanoTime() <= 0
-                || !parts.consumers().local().hasCacheWithLease()
+                || !parts.consumers().local().leases().hasCacheWithLease()
                         && !(leaves && registries().anyMatch(ConsumerRegistry::hasRunning));
         Runnable announce = () -> {
             parts.consumers().local().endClosed();
@@ -61,7 +61,7 @@ record ProgramsAtStop(NodeRequests parts) {
 
     private void setStopping(boolean stops) {
         parts.leases().renewals().setStopping(stops);
-        parts.consumers().local().setStopping(stops);
+        parts.consumers().local().leases().setStopping(stops);
     }
 
     /// The future completes within a second, on any thread, and never fails.

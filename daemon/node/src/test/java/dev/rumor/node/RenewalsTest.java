@@ -1,5 +1,11 @@
 package dev.rumor.node;
 
+import static dev.rumor.node.TestConsumers.MINUTE;
+import static dev.rumor.node.TestConsumers.send;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NamedWatch;
@@ -15,6 +21,7 @@ import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.client.consumers.ConsumerAck;
 import dev.rumor.client.security.Rights;
 import java.io.IOException;
@@ -28,13 +35,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static dev.rumor.node.TestConsumers.MINUTE;
-import static dev.rumor.node.TestConsumers.send;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
-import dev.rumor.client.consumers.ClientProcess.Lease;
 
 /// The leases that a node grants through its API.
 class RenewalsTest {
@@ -196,7 +196,8 @@ class RenewalsTest {
         session(node).consumers().endProcess(first.id()).join();
 
         assertThat(opened.join() - asked)
-                .isGreaterThanOrEqualTo(Math.min(word - asked, Duration.ofSeconds(6).toNanos()));
+                .isGreaterThanOrEqualTo(
+                        Math.min(word - asked, Duration.ofSeconds(6).toNanos()));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.rumor.protocol.node;
 
-import dev.rumor.protocol.leases.Roll;
 import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -11,6 +10,7 @@ import dev.rumor.protocol.Timed;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.leases.Roll;
 import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.links.Links;

@@ -95,6 +95,14 @@ public final class LeasesFeature implements NodeFeature, LeaseHost {
         }
     }
 
+    /// Call this when the node has left the cluster, and is about to lose its links.
+    public void memberLeft() {
+        if (leases.electorate().unconfirmed().isEmpty()) {
+            saveConfirmedUntil(Long.MAX_VALUE);
+        }
+        isClosed = true;
+    }
+
     @Override
     public void close(String reason) {
         isClosed = true;
@@ -174,8 +182,10 @@ public final class LeasesFeature implements NodeFeature, LeaseHost {
 
     @Override
     public void saveConfirmedUntil(long millis) {
-        confirmedUntil = millis == Long.MAX_VALUE ? List.of() : List.of(millis);
-        saver.save();
+        if (!isClosed) {
+            confirmedUntil = millis == Long.MAX_VALUE ? List.of() : List.of(millis);
+            saver.save();
+        }
     }
 
     @Override

@@ -282,9 +282,9 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         process = new ProcessState(first, context.nanos());
     }
 
-    /// See [LeaseHolder#catchUp]; empty without a connection.
-    Optional<CompletableFuture<Void>> catchUp() {
-        return Optional.ofNullable(feed).map(ConsumerFeed::catchUp);
+    /// See [LeaseHolder#catchUp].
+    CompletableFuture<Void> catchUp() {
+        return feed == null ? CompletableFuture.failedFuture(NodeException.stopped()) : feed.catchUp();
     }
 
     NodeException replaced() {

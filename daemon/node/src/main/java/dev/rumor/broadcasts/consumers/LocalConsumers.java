@@ -63,11 +63,9 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     /// The last change of each name that has an unfinished one.
     private final Map<String, CompletableFuture<?>> changes = new HashMap<>();
 
-    /// Stands for the leases of an earlier daemon on this host, whose processes this one does not know.
-    private final ProcessLease inherited;
+    private final ConsumerLeases leases;
 
     private Runnable changed = () -> {};
-    private boolean isStopping;
     private @Nullable NodeException closeReason;
 
     /// @param mayConnect whether a client with this name may still have credentials
@@ -80,7 +78,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         this.registry = registry;
         this.mayConnect = mayConnect;
         this.log = log;
-        this.inherited = new ProcessLease(context.nanos().getAsLong(), true);
+        this.leases = new ConsumerLeases(context, registry, this::processes);
         this.ended = new EndedConsumers(context.node(), context.files());
         registry.setLocal(this);
         context.files().load().stream()
@@ -151,30 +149,16 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         if (options.isTemporary() || earlier != null && earlier.entry().lifespan().isTemporary()) {
             return CompletableFuture.completedFuture(null);
         } else if (earlier == null) {
-            Known<ConsumerEntry> former = registry.entries().of(context.self()).get(options.name());
-            return LoopPolling.until(
-                    context.node(),
-                    () -> former == null
-                            || former.entry().lifespan().lease().isEmpty()
-                            || !inherited.isHeld(context.nanos().getAsLong()));
+            return leases.awaitInherited(options.name());
         }
         prepareTakeOver(earlier, options, client);
         return earlier.process().id() == client.process().id()
                 ? CompletableFuture.completedFuture(null)
-                : endLeases(List.of(earlier), earlier.replaced());
-    }
-
-    /// A process gives up its lease when it learns the reason.
-    private CompletableFuture<Void> endLeases(List<LocalConsumer> all, NodeException reason) {
-        List<LocalConsumer> holders =
-                all.stream().filter(each -> each.process().holdsLease()).toList();
-        holders.forEach(each -> each.disconnect(reason));
-        return LoopPolling.until(
-                context.node(), () -> holders.stream().noneMatch(each -> each.process().holdsLease()));
+                : leases.end(List.of(earlier), earlier.replaced());
     }
 
     private CompletableFuture<ConsumerStream> openNow(ConsumerOptions options, ConsumerClient client) {
-            if (closeReason != null || isStopping && client.process().lease() == Lease.ENFORCED) {
+            if (closeReason != null || !leases.admits(client.process())) {
                 throw Objects.requireNonNullElseGet(closeReason, NodeException::stopped);
             }
             find(options.name(), client.process().id())
@@ -421,60 +405,8 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
                 .forEach(ProcessState::refused);
     }
 
-    // --- leases
-
-    /// Takes the request as a sign of life.
-    public Optional<LeaseHolder> findHolder(long process) {
-        Optional<LocalConsumer> found =
-                processes().stream().filter(each -> each.process().id() == process).findAny();
-        found.ifPresent(LocalConsumer::heard);
-        return found.map(consumer -> new Holder(consumer, consumer.process()));
-    }
-
-    private final class Holder implements LeaseHolder {
-        private final LocalConsumer consumer;
-        private final ProcessState process;
-
-        Holder(LocalConsumer consumer, ProcessState process) {
-            this.consumer = consumer;
-            this.process = process;
-        }
-
-        @Override
-        public boolean mayHoldLease() {
-            return registry.grants(consumer.name());
-        }
-
-        @Override
-        public CompletableFuture<Void> catchUp() {
-            CompletableFuture<Void> caughtUp =
-                    consumer.catchUp().orElseGet(() -> CompletableFuture.failedFuture(NodeException.stopped()));
-            SavedProcess saved = consumer.saver().saved().process();
-            // The file has a durable consumer already, but can still name its earlier process.
-            return saved.id() == process.id() && saved.lease() != Lease.NONE && !saved.phase().equals("closed")
-                    ? caughtUp
-                    : consumer.saver()
-                            .save()
-                            .thenCompose(problem -> problem.isEmpty() ? caughtUp : new CompletableFuture<>());
-        }
-
-        @Override
-        public boolean renew(long askedNanos, boolean isGranted) {
-            return process.renew(askedNanos, isGranted);
-        }
-    }
-
-    /// A node that is about to stop ends the streams of its caches, which then give up their leases.
-    public void setStopping(boolean stops) {
-        isStopping = stops;
-        processes().stream()
-                .filter(each -> stops && each.process().isCache())
-                .forEach(each -> each.disconnect(NodeException.stopped()));
-    }
-
-    public boolean hasCacheWithLease() {
-        return processes().stream()
-                .anyMatch(each -> each.process().isCache() && each.process().holdsLease() && !each.isInProcess());
+    public ConsumerLeases leases() {
+        return leases;
     }
 
     @Override
@@ -547,7 +479,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             if (named == null || named.entry().id() != id) {
                 return CompletableFuture.completedFuture(null);
             }
-            return endLeases(named.processes(), removed(name))
+            return leases.end(named.processes(), removed(name))
                     .thenCompose(_ -> {
                         named.isRemoved = true;
                         registry.entries().claim(name);

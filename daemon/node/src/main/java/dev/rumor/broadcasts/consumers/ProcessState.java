@@ -78,7 +78,7 @@ public final class ProcessState {
             default -> Phase.CLOSED;
         };
         this.seconds = saved.seconds();
-        this.lease = new ProcessLease(nanos.getAsLong(), kind != Lease.NONE && phase == Phase.LOST);
+        this.lease = new ProcessLease(nanos.getAsLong(), saved.mayHoldLease());
     }
 
     /// A program needs all its time again after a restart of the node, unless it was gone before.

@@ -19,6 +19,7 @@
 /// | `ConsumersFeature` | connects the parts to the node |
 /// | `LocalConsumers`, `NewConsumer` | create, change and remove the consumers of this node |
 /// | `NamedConsumer`, `LocalConsumer` | all processes of a name, and one of them |
+/// | `ConsumerLeases` | the leases of their processes |
 /// | `ConsumerProgress` | its position and its results, without I/O |
 /// | `ConsumerFeed`, `Backlog`, `WaitingTime` | read the log for a connection, and measure the waiting records |
 /// | `ConsumerNotes`, `ConsumerFindings` | remember failures, and show them to the doctor |

@@ -18,6 +18,11 @@ public record SavedProcess(long id, String place, String phase, int seconds, lon
         return new SavedProcess(UNLISTED, "", "lost", 0, 0, lease);
     }
 
+    /// Whether a daemon that starts with this state assumes a lease.
+    public boolean mayHoldLease() {
+        return lease != Lease.NONE && (phase.equals("connected") || phase.equals("lost"));
+    }
+
     public boolean isUnlisted() {
         return id == UNLISTED;
     }

@@ -489,17 +489,31 @@ class LocalConsumerTest {
     }
 
     @Test
-    void itEndsAfterThirtySecondsOfSilenceInWhichTheNodeIsReady() {
-        startTemporary(ClientProcess.create("", true));
+    void aSilentProcessIsUnknownAndKeepsAWaitOpen() {
+        stream = startTemporary(new ClientProcess(5, "", true, 4711, ClientProcess.Lease.NONE));
+        RecordId id = deliver();
+        assertThat(pass(600, true)).contains("cache");
+
+        var record = new ConsumerCodec.Subject(ApiMapper.requireOrigin(id), List.of(id.number()), "cache", 0, false);
+        ConsumerCodec.Result result = onLoop(() -> local.all().iterator().next().result(record));
+        assertThat(result.description()).isEqualTo("unknown: process 4711 has been silent for 10 min");
+        assertThat(result.isSettled()).isFalse();
+        assertThat(problems()).anyMatch(each -> each.contains("'cache' is out of contact: process 4711"));
+    }
+
+    @Test
+    void itEndsThirtySecondsAfterTheNodeHasLostItAndIsReady() {
+        startTemporary(ClientProcess.create("", true)).close();
         assertThat(pass(100, false)).contains("cache");
         assertThat(pass(30, true)).contains("cache");
         assertThat(pass(1, true)).doesNotContain("cache");
     }
 
     @Test
-    void theRecordsOfASilentSidecarAreLost() {
+    void theRecordsOfASidecarThatDoesNotReturnAreLost() {
         stream = startTemporary(ClientProcess.create("pod-1", true));
         deliver();
+        stream.close();
         assertThat(pass(31, true)).doesNotContain("cache");
         assertThat(problems()).singleElement().asString().contains("'cache' has failed or lost 1 record");
     }
