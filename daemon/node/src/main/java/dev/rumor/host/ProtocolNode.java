@@ -3,6 +3,7 @@ package dev.rumor.host;
 import dev.rumor.protocol.leases.Roll;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.MissingLogs;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
@@ -91,6 +92,10 @@ public class ProtocolNode {
 
     public Map<Origin, Long> fetchTargets() {
         return node.fetchTargets();
+    }
+
+    public MissingLogs missingLogs() {
+        return node.missingLogs();
     }
 
     /// Why the log accepts no records, or an empty string.

@@ -46,7 +46,7 @@ final class StoreEffects {
         } else {
             store.appendDeferred(run);
         }
-        subscriptions.runAppended(run);
+        subscriptions.logs().setAppended(run);
     }
 
     void skip(Effect.Skip skip) {

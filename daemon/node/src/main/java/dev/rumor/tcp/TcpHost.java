@@ -170,7 +170,7 @@ public final class TcpHost implements FeatureHost {
         }
         identity = new SavedIdentity(options.dataDir(), log);
         node = options.node().apply(address);
-        subscriptions.setMissingRecords(node::fetchTargets);
+        subscriptions.setMissingLogs(options.name(), node.missingLogs());
         return store.open(System.currentTimeMillis());
     }
 

@@ -3,6 +3,7 @@ package dev.rumor.protocol.node;
 import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.MissingLogs;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
@@ -42,6 +43,7 @@ import dev.rumor.protocol.transfer.AntiEntropy;
 import dev.rumor.protocol.transfer.Branches;
 import dev.rumor.protocol.transfer.EntryExchange;
 import dev.rumor.protocol.transfer.Fetcher;
+import dev.rumor.protocol.transfer.PeerLogs;
 import dev.rumor.protocol.transfer.RelayedStatements;
 import dev.rumor.protocol.transfer.Sender;
 import dev.rumor.protocol.trust.DisputedRemovals;
@@ -82,6 +84,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Presence presence;
     private final Sender sender;
     private final Fetcher fetcher;
+    private final PeerLogs peerLogs;
     private final DiskHealth disk;
     private final ReceiptTracker receipts;
     private final EntryExchange entries;
@@ -135,6 +138,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.claims = new Claims(context, settings.name(), identity, links, membership, presence);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
+        this.peerLogs = new PeerLogs(context, logs, membership, routes, fetcher);
         this.disk = new DiskHealth(context, logs, fetcher, presence);
         this.receipts = new ReceiptTracker(
                 context,
@@ -346,6 +350,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     @Override
     public void unlinked(Link link) {
         fetcher.unlinked(link);
+        peerLogs.unlinked(link);
         departures.unlinked(link);
         receipts.unlinked();
         routes.unlinked(link);
@@ -357,6 +362,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         if (settings.hasConnections()) {
             entries.offerRecent(link);
             antiEntropy.start(link);
+            peerLogs.started(link);
         }
         if (!antiEntropy.needsCompleteVector()) {
             sender.startAfterStored(link);
@@ -508,6 +514,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
         }
         antiEntropy.received(link, vector, () -> verifier.unknownOrigins(original));
+        peerLogs.received(link, vector, original);
         receipts.received(link, vector);
         if (vector.isComplete() && !link.progress().isPositionKnown()) {
             sender.positionsKnown(link, vector.stored());
@@ -672,6 +679,10 @@ public final class Node implements Links.Listener, Routing.Listener {
     /// See [Fetcher#targets].
     public Map<Origin, Long> fetchTargets() {
         return fetcher.targets();
+    }
+
+    public MissingLogs missingLogs() {
+        return peerLogs;
     }
 
     public KnownMembers knownMembers() {

@@ -335,6 +335,17 @@ public final class Fetcher implements Timed {
         return targets;
     }
 
+    /// Like [#targets] for the logs of one host, but also those that no peer can provide at present.
+    Map<Origin, Long> targetsOf(String host) {
+        Map<Origin, Long> targets = new LinkedHashMap<>();
+        requests.forEach((key, request) -> {
+            if (!key.isRepair() && key.origin().name().equals(host) && !isComplete(key, request)) {
+                targets.put(key.origin(), request.target);
+            }
+        });
+        return targets;
+    }
+
     /// Whether this node has requested records of this origin from the peer.
     public boolean hasRequested(Link link, Origin origin) {
         return !requests.isEmpty()

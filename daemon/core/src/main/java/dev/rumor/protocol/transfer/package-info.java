@@ -4,6 +4,7 @@
 /// |---|---|
 /// | `Sender` | sends records from the log |
 /// | `Fetcher` | requests missing records, and skips them if no member has them |
+/// | `PeerLogs` | knows which logs this node lacks, so that the host can keep the order of each sender |
 /// | `AntiEntropy` | compares records and member lists with random members |
 /// | `EntryExchange`, `OfferedEntries` | sends, offers and requests the entries of the member list |
 /// | `ComparisonPolicy` | the steps in which the next two differ |

@@ -52,6 +52,9 @@ public final class ReadableLogs {
 
     private final Set<Origin> members = new HashSet<>();
 
+    /// The origins of the members and the removals, by name.
+    private final Map<String, Set<Origin>> originsByHost = new HashMap<>();
+
     /// The last run that the store has got, or null. Most reads need only this run.
     private Run appended;
 
@@ -124,9 +127,18 @@ public final class ReadableLogs {
         return members.contains(origin) || removals.containsKey(origin);
     }
 
+    /// Whether the member list has another origin with this name.
+    boolean hasOtherOrigin(Origin origin) {
+        Set<Origin> ofHost = originsByHost.getOrDefault(origin.name(), Set.of());
+        return ofHost.size() > (ofHost.contains(origin) ? 1 : 0);
+    }
+
     // --- changes
 
     public void entrySaved(Entry entry) {
+        if (entry instanceof Removal || entry instanceof Member) {
+            originsByHost.computeIfAbsent(entry.origin().name(), _ -> new HashSet<>()).add(entry.origin());
+        }
         if (entry instanceof Removal removal) {
             removals.put(removal.origin(), removal);
             members.remove(removal.origin());
@@ -138,6 +150,10 @@ public final class ReadableLogs {
     public void entryDeleted(Entry entry) {
         if (entry instanceof Removal) {
             removals.remove(entry.origin());
+            originsByHost.computeIfPresent(entry.origin().name(), (_, ofHost) -> {
+                ofHost.remove(entry.origin());
+                return ofHost.isEmpty() ? null : ofHost;
+            });
         }
     }
 

@@ -5,6 +5,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.MissingLogs;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
@@ -51,7 +52,6 @@ public final class Subscriptions {
     private static final long MAX_IN_PROCESS_BATCH_BYTES = 8 << 20;
 
     private static final long CURSOR_CHECK_MILLIS = 50;
-    private static final long RELEASE_CHECK_MILLIS = 50;
     private static final int MAX_CURSOR_CHECKS = 100;
 
     /// Ends before the time limit of an HTTP request, so that the client learns the reason.
@@ -73,8 +73,9 @@ public final class Subscriptions {
 
     private final OldRecords old = new OldRecords(logs);
     private final HeldRecords held = new HeldRecords();
-    private final SenderOrder order = new SenderOrder(logs, System::nanoTime);
+    private final SenderOrder order = new SenderOrder(logs);
     private boolean notificationScheduled;
+    private boolean releaseScheduled;
     private boolean heartbeatScheduled;
     private boolean closed;
     private String refusal = "";
@@ -98,9 +99,9 @@ public final class Subscriptions {
         return old;
     }
 
-    /// See [SenderOrder#setMissing].
-    public void setMissingRecords(Supplier<Map<Origin, Long>> source) {
-        order.setMissing(source);
+    /// Lets the [SenderOrder] see the logs of the peers.
+    public void setMissingLogs(String ownName, MissingLogs source) {
+        order.setMissing(ownName, source);
     }
 
     public void setHolder(LogHolder holder) {
@@ -110,7 +111,7 @@ public final class Subscriptions {
     /// Whether following readers can get this log up to this number now: its records are stored or known to be lost,
     /// and do not [wait for an earlier log][SenderOrder].
     public boolean isReadable(Origin origin, long number) {
-        return number <= 0 || logs.last(origin) >= number && !order.holds(origin) || logs.isGone(origin, number);
+        return number <= order.readableUpTo(origin) || logs.isGone(origin, number);
     }
 
     /// Whether a reader with this start would take the old records of the cluster for new ones.
@@ -183,11 +184,7 @@ public final class Subscriptions {
     }
 
     private LogReader open(ReaderPosition position, RecordFilter filter, long limit, boolean follow) {
-        logs.newest().forEach((origin, last) -> {
-            if (!follow || !order.holds(origin)) {
-                position.extend(origin, last);
-            }
-        });
+        logs.newest().forEach((origin, last) -> position.extend(origin, follow ? order.readableUpTo(origin) : last));
         LogReader reader = new LogReader(this, position, filter, limit, follow);
         if (!closed) {
             readers.add(reader);
@@ -296,6 +293,8 @@ public final class Subscriptions {
         switch (event) {
             case Event.Started started -> {
                 logs.started(started);
+                order.started(started);
+                scheduleRelease();
                 knownNames = started.entries().stream()
                         .map(each -> each.origin().name())
                         .distinct()
@@ -306,26 +305,21 @@ public final class Subscriptions {
         }
     }
 
-    /// The store has got this run.
-    public void runAppended(Run run) {
-        logs.setAppended(run);
-        boolean wasHolding = order.holdsAny();
-        order.appended(run);
-        if (!wasHolding) {
-            scheduleRelease();
+    private void scheduleRelease() {
+        if (!releaseScheduled && order.holdsAny() && !closed) {
+            releaseScheduled = true;
+            loop.schedule(this::release, SenderOrder.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
-    private void scheduleRelease() {
-        if (order.holdsAny() && !closed) {
-            loop.schedule(
-                    () -> {
-                        order.release().forEach(origin -> announce(origin, logs.last(origin), null));
-                        scheduleRelease();
-                    },
-                    RELEASE_CHECK_MILLIS,
-                    TimeUnit.MILLISECONDS);
+    private void release() {
+        releaseScheduled = false;
+        for (Origin origin : order.release()) {
+            if (logs.last(origin) > 0) { // the log can have been moved or forgotten
+                announce(origin, logs.last(origin), null);
+            }
         }
+        scheduleRelease();
     }
 
     public void entrySaved(Entry entry) {
@@ -339,7 +333,10 @@ public final class Subscriptions {
     public void recordsDelivered(Effect.Deliver effect) {
         Origin origin = effect.origin();
         logs.delivered(effect);
-        if (!order.holds(origin)) {
+        order.delivered(effect);
+        if (order.holds(origin)) {
+            scheduleRelease();
+        } else {
             announce(origin, effect.upTo(), logs.appended(origin, effect.after(), effect.upTo()));
         }
     }
@@ -374,6 +371,7 @@ public final class Subscriptions {
 
     public void recordsMoved(Effect.MoveRecords effect) {
         logs.moved(effect);
+        order.moved(effect);
         readers.forEach(each -> each.move(effect.from(), effect.after().number(), effect.to()));
         held.holder()
                 .ifPresent(holder -> holder.moved(effect.from(), effect.after().number(), effect.to()));
