@@ -19,12 +19,12 @@ spec:
       volumeMounts: &mounts
         - {name: files, mountPath: /etc/web}
         - {name: rumor, mountPath: /run/secrets/rumor, readOnly: true}
-    # Kubernetes stops this container after the program. An ordinary one would end at once, and a wait would then
-    # succeed without the program that still runs.
+    # Kubernetes stops this container after the program. An ordinary one stops at once, while the program still runs,
+    # and so must not have --stops-after-program. Nor must one with a liveness probe.
     - name: jobs
       restartPolicy: Always
       image: *image
-      command: [rumor, apply, --temporary, /etc/rumor/jobs]
+      command: [rumor, apply, --temporary, --stops-after-program, /etc/rumor/jobs]
       env: *env
       volumeMounts: *mounts
   containers:

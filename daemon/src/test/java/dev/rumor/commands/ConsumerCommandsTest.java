@@ -99,6 +99,9 @@ class ConsumerCommandsTest {
         tail --expire 1h                         | --expire needs --consumer
         tail --temporary                         | --temporary needs --consumer
         tail --consumer a --temporary --expire 1h | --expire
+        tail --consumer a --temporary --stops-after-program | needs --temporary and --exec
+        tail --consumer a --exec true --stops-after-program | needs --temporary and --exec
+        apply jobs --stops-after-program         | --stops-after-program needs --temporary
         tail --origin n1                         | --origin needs --exec
         tail --exec true --origin a*b            | --origin: an origin is the name of a member
         tail --exec true --origin key:*          | --origin: a key has 43 characters

@@ -60,7 +60,7 @@ class KubernetesTest {
                 .extracting(each -> String.join(" ", each.getCommand()), Container::getRestartPolicy)
                 .containsExactly(
                         tuple("rumor apply --before-start /etc/rumor/jobs", null),
-                        tuple("rumor apply --temporary /etc/rumor/jobs", "Always"));
+                        tuple("rumor apply --temporary --stops-after-program /etc/rumor/jobs", "Always"));
         assertThat(example.getSpec().getTerminationGracePeriodSeconds()).isGreaterThan(60);
     }
 

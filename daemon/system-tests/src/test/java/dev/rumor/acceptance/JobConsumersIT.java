@@ -135,7 +135,7 @@ class JobConsumersIT {
     }
 
     @Test
-    void temporaryJobsAndHandlersOutlastACrashOfTheirProcessButNotItsEnd() throws IOException {
+    void temporaryJobsAndHandlersOutlastACrashAndAStopOfTheirProcess() throws IOException {
         host.write("jobs/purge.toml", "topics = ['cache.*']\nexec = 'true'\n");
         host.start(List.of(), "--temporary");
         awaitList("JOB.*\nweb [^\n]*running\n.*\nn1 +purge +cache.\\* +running.*");
@@ -151,6 +151,25 @@ class JobConsumersIT {
         handled("set", "web/a", "3").expect(0);
 
         host.process().stop();
+        assertThat(host.process().errorLines()).last().asString().contains("waits for it fail");
+        host.run("set", "web/a", "4", "--wait=handled", "--within=4s").expect(4);
+        awaitList("JOB.*\nweb [^\n]*stopped.*\nn1 +purge +cache.\\* +stopped.*");
+
+        host.write("jobs/web.toml", job("edited"));
+        host.start(List.of(), "--temporary");
+        awaitList("JOB.*\nweb [^\n]*running\n.*\nn1 +purge +cache.\\* +running.*");
+        handled("set", "web/a", "5").expect(0);
+    }
+
+    @Test
+    void temporaryJobsAndHandlersEndWithAProcessThatStopsAfterItsProgram() throws IOException {
+        host.write("jobs/purge.toml", "topics = ['cache.*']\nexec = 'true'\n");
+        host.start(List.of(), "--temporary", "--stops-after-program");
+        awaitList("JOB.*\nweb [^\n]*running\n.*\nn1 +purge +cache.\\* +running.*");
+        handled("set", "web/a", "2").expect(0);
+
+        host.process().stop();
+        assertThat(host.process().errorLines()).last().asString().contains("no longer count");
         await().untilAsserted(() -> assertThat(host.run("consumers").text()).doesNotContain("web", "purge"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.ClientCommand;
@@ -37,7 +38,8 @@ public final class TailCommand extends ClientCommand {
         "",
         "With --consumer, the daemon remembers which records were printed or handled. The next run continues there, "
                 + "and gets each record at least once. 'rumor broadcast --wait handled' waits for consumers. With "
-                + "--temporary, the consumer begins now and ends with this process.",
+                + "--temporary, the consumer begins now and ends with this process. With --exec, it then acts for "
+                + "another program, and outlasts a crash or SIGTERM by up to 10m; see --stops-after-program.",
         "",
         "The command of --exec gets the payload on standard input, and the variables $RUMOR_ID, $RUMOR_TOPIC, "
                 + "$RUMOR_ORIGIN (the name of a member), $RUMOR_TIME and $RUMOR_ATTEMPT. A failed command is repeated, "
@@ -87,7 +89,7 @@ public final class TailCommand extends ClientCommand {
             }
             followUntilSignal(consumer);
             flush(consumer);
-            source.end();
+            source.sidecar().ifPresent(Sidecar::end);
         } catch (RumorException e) {
             // The exit code of that kind is reserved for keys and rollouts.
             throw e.kind() == RumorException.Kind.CONDITION_FAILED ? RumorException.failed(e.getMessage()) : e;
@@ -155,7 +157,7 @@ public final class TailCommand extends ClientCommand {
             if (handler == null) {
                 printer.stop();
             } else {
-                source.end();
+                source.sidecar().ifPresent(Sidecar::stop);
                 GracefulStop.await(handler::stop, stdio::printError);
             }
             if (consumer instanceof UnnamedConsumer) {
@@ -174,6 +176,7 @@ public final class TailCommand extends ClientCommand {
         if (consumer instanceof UnnamedConsumer unnamed && !reader.printsJson()) {
             stdio.writeError("to continue from here, use --from " + unnamed.cursor() + "\n");
         }
+        source.sidecar().ifPresent(each -> each.explainStop(stdio::printError));
         Runtime.getRuntime().halt((isCut ? ExitCode.FAILED : ExitCode.DONE).number());
     }
 }

@@ -35,6 +35,7 @@ final class TailSource {
     private String name;
     private Duration expiry;
     private boolean isTemporary;
+    private boolean stopsAfterProgram;
 
     /// Empty unless a consumer runs commands.
     private Optional<Sidecar> sidecar = Optional.empty();
@@ -72,7 +73,8 @@ final class TailSource {
                 .flag(
                         "--temporary",
                         "End the consumer with this process. Many processes can then use its name at once.",
-                        on -> isTemporary = on);
+                        on -> isTemporary = on)
+                .flag(Sidecar.STOPS_AFTER_PROGRAM, Sidecar.STOPS_AFTER_PROGRAM_HELP, on -> stopsAfterProgram = on);
     }
 
     boolean isNamed() {
@@ -83,9 +85,13 @@ final class TailSource {
     ///
     /// @param ofHandler empty unless the reader runs commands
     RecordConsumer open(CommandSpec spec, Stdio stdio, Optional<TrustedOrigins> ofHandler) throws InterruptedException {
+        if (stopsAfterProgram && !(isTemporary && ofHandler.isPresent())) {
+            throw new ParameterException(
+                    spec.commandLine(), Sidecar.STOPS_AFTER_PROGRAM + " needs --temporary and --exec");
+        }
         sidecar = Optional.of(node)
                 .filter(any -> isNamed() && ofHandler.isPresent())
-                .map(each -> Sidecar.create(each, isTemporary));
+                .map(each -> isTemporary ? Sidecar.temporary(each, spec, stopsAfterProgram) : Sidecar.durable(each));
         TrustedOrigins origins = ofHandler.orElse(TrustedOrigins.ANY);
         Supplier<RecordConsumer> connect =
                 isNamed() ? consumer(spec, origins, stdio::printError) : subscription(spec, origins, stdio);
@@ -137,8 +143,8 @@ final class TailSource {
         };
     }
 
-    /// Call this before an intended end.
-    void end() {
-        sidecar.ifPresent(Sidecar::end);
+    /// Empty unless an open consumer runs commands.
+    Optional<Sidecar> sidecar() {
+        return sidecar;
     }
 }

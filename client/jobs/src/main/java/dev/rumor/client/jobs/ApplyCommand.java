@@ -64,6 +64,7 @@ public final class ApplyCommand extends ClientCommand {
     private boolean beforeStart;
     private boolean dryRun;
     private boolean isTemporary;
+    private boolean stopsAfterProgram;
 
     public ApplyCommand(Stdio stdio) {
         super(stdio);
@@ -80,9 +81,10 @@ public final class ApplyCommand extends ClientCommand {
                         on -> beforeStart = on)
                 .flag(
                         "--temporary",
-                        "For a sidecar: end the jobs and handlers with this process. Many processes can then "
+                        "For a sidecar: the jobs and handlers belong to this process. Many processes can then "
                                 + "use their names at once.",
                         on -> isTemporary = on)
+                .flag(Sidecar.STOPS_AFTER_PROGRAM, Sidecar.STOPS_AFTER_PROGRAM_HELP, on -> stopsAfterProgram = on)
                 .flag("--dry-run", "Print the differences. Write nothing, and run no command.", on -> dryRun = on)
                 .option(ShowValues.option())
                 .option(with)
@@ -149,6 +151,8 @@ public final class ApplyCommand extends ClientCommand {
             throw usageError("--before-start cannot be combined with --once or --dry-run");
         } else if (isTemporary && (once || dryRun || beforeStart)) {
             throw usageError("--temporary cannot be combined with --once, --before-start or --dry-run");
+        } else if (stopsAfterProgram && !isTemporary) {
+            throw usageError(Sidecar.STOPS_AFTER_PROGRAM + " needs --temporary");
         } else if (!dryRun && node.namesSeveral()) {
             throw usageError("a job has the name and the tags of its daemon, so name only one node");
         }
@@ -159,8 +163,13 @@ public final class ApplyCommand extends ClientCommand {
         if (list.jobs().isEmpty() && list.handlers().isEmpty()) {
             stdio.printError(path + " contains no valid job; add a *.toml");
         }
-        try (RunningJobs jobs = new RunningJobs(path, list, Sidecar.create(node, isTemporary), stdio::printError)) {
-            GracefulStop.atExit(jobs::close, stdio::printError);
+        Sidecar sidecar = isTemporary ? Sidecar.temporary(node, spec, stopsAfterProgram) : Sidecar.durable(node);
+        try (RunningJobs jobs = new RunningJobs(path, list, sidecar, stdio::printError)) {
+            Runnable stop = () -> {
+                GracefulStop.await(jobs::close, stdio::printError);
+                sidecar.explainStop(stdio::printError);
+            };
+            Runtime.getRuntime().addShutdownHook(new Thread(stop, "rumor-stop"));
             jobs.follow(hangups);
         }
     }

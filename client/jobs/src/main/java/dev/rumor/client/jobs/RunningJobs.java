@@ -1,5 +1,6 @@
 package dev.rumor.client.jobs;
 
+import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
@@ -204,10 +205,14 @@ final class RunningJobs implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        boolean wasClosed = isClosed;
         isClosed = true;
         report(Map.of());
         retention.close();
-        sidecar.end();
+        // After an error, the program of a temporary sidecar runs on.
+        if (!wasClosed && (GracefulStop.hasBegun() || !sidecar.process().isTemporary())) {
+            sidecar.stop();
+        }
         threads.values().forEach(each -> stoppers.add(each.stop()));
         handlers.stop();
         try {

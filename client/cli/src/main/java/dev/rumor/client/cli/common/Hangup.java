@@ -60,7 +60,7 @@ public final class Hangup {
         }
     }
 
-    private static boolean hasTerminal() {
+    static boolean hasTerminal() {
         try {
             new FileInputStream("/dev/tty").close();
             return true;
