@@ -1,12 +1,12 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.GracefulStop;
+import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.watch.Handler;
 import dev.rumor.client.cli.watch.RecordHandler;

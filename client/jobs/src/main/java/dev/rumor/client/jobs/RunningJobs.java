@@ -1,9 +1,9 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.files.FilePaths;

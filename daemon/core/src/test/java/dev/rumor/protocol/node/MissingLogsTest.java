@@ -43,8 +43,7 @@ class MissingLogsTest {
     @Test
     void aSecuredNodeMissesALogBeforeItKnowsItsMember() {
         peers = new ScriptedPeers(TestHost.secured(TestHost.settings("node"), new TestSignatures("node", false)));
-        TestHost.connect(
-                A.tag(), peers.host, TestHost.secured(TestHost.settings("a"), new TestSignatures("a", false)));
+        TestHost.connect(A.tag(), peers.host, TestHost.secured(TestHost.settings("a"), new TestSignatures("a", false)));
         peers.offer(A, C, RUN.end());
 
         assertThat(peers.host.node.fetchTargets()).isEmpty();

@@ -137,7 +137,9 @@ public final class ReadableLogs {
 
     public void entrySaved(Entry entry) {
         if (entry instanceof Removal || entry instanceof Member) {
-            originsByHost.computeIfAbsent(entry.origin().name(), _ -> new HashSet<>()).add(entry.origin());
+            originsByHost
+                    .computeIfAbsent(entry.origin().name(), _ -> new HashSet<>())
+                    .add(entry.origin());
         }
         if (entry instanceof Removal removal) {
             removals.put(removal.origin(), removal);

@@ -33,7 +33,10 @@ record SidecarPlace(Path proc, Map<String, String> environment, String user, Str
 
     static SidecarPlace ofThisProcess() {
         return new SidecarPlace(
-                Path.of("/proc"), System.getenv(), System.getProperty("user.name", ""), System.getProperty("user.dir", ""));
+                Path.of("/proc"),
+                System.getenv(),
+                System.getProperty("user.name", ""),
+                System.getProperty("user.dir", ""));
     }
 
     /// A container that restarts in its pod keeps its host name. Java would also look the name up, which can hang.
