@@ -29,8 +29,8 @@ final class JobProcesses {
         this.nanos = nanos;
     }
 
-    void restore(List<SavedProcess> saved) {
-        saved.forEach(each -> processes.put(each.id(), new ProcessState(each, nanos)));
+    void restore(List<SavedProcess> saved, boolean isTemporary) {
+        saved.forEach(each -> processes.put(each.id(), new ProcessState(each, isTemporary, nanos)));
     }
 
     List<SavedProcess> save() {
@@ -59,6 +59,7 @@ final class JobProcesses {
                 .filter(each -> !process.isTemporary() || each.hasCrashed() && each.precedes(process))
                 .max(Comparator.comparing(each -> each.precedes(process)))
                 .ifPresent(predecessor -> processes.remove(predecessor.id()));
+        processes.values().forEach(each -> each.joinedBy(process));
         return true;
     }
 

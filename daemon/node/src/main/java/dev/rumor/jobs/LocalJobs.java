@@ -105,7 +105,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     synchronized void restore(List<SavedJob> saved) {
         saved.forEach(each -> jobs.computeIfAbsent(each.id(), _ -> new LocalJob(each.entry(), nanos))
                 .processes
-                .restore(each.processes()));
+                .restore(each.processes(), each.entry().lifespan().isTemporary()));
     }
 
     synchronized List<SavedJob> save() {
@@ -135,7 +135,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                 LocalJob job = new LocalJob(each.entry(), nanos);
                 jobs.put(id(each.name()), job);
                 if (lifespan.isTemporary()) {
-                    job.processes.restore(lifespan.awaited());
+                    job.processes.restore(lifespan.awaited(), true);
                 }
                 host.changed();
             }

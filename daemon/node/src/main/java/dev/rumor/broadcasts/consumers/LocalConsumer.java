@@ -130,7 +130,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         this.progress = new ConsumerProgress(saved.progress());
         this.attempts = new ConsumerAttempts(saved.attempts());
         this.saver = new ConsumerSaver<>(context.node(), context.files()::save, this::snapshot, saved);
-        this.process = new ProcessState(saved.process(), context.nanos());
+        this.process = new ProcessState(saved.process(), entry.lifespan().isTemporary(), context.nanos());
         this.lastFailure = saved.lastFailure();
         this.loadedMillis = now();
         this.ignoresBeforeMillis = saved.ignoresBeforeMillis();

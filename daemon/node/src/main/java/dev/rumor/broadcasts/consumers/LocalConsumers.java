@@ -245,9 +245,12 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         if (replaced.isEmpty()) {
             checkLimits(options.isTemporary(), client.name());
         }
-        NewConsumer start = new NewConsumer(context, options, client, earlier);
+        List<ProcessState> others = named == null ? List.of() : named.states();
+        NewConsumer start = new NewConsumer(
+                context, options, client, earlier, others.stream().anyMatch(each -> each.mayPrecede(client.process())));
         LocalConsumer consumer = add(predecessor.map(start::succeed).orElseGet(start::begin));
         consumer.starting(client.process());
+        others.forEach(each -> each.joinedBy(client.process()));
         consumer.predecessor = predecessor.map(each -> each.process().id()).orElse(0L);
         findClosedLogs(consumer);
         consumer.saver().save().thenAccept(problem -> {

@@ -92,7 +92,7 @@ final class NamedConsumer {
     }
 
     void await(Lifespan lifespan, LongSupplier nanos) {
-        lifespan.awaited().forEach(each -> awaited.add(new ProcessState(each, nanos)));
+        lifespan.awaited().forEach(each -> awaited.add(new ProcessState(each, true, nanos)));
     }
 
     /// Call this each second while the node is ready. Returns whether an awaited process has ended.

@@ -21,11 +21,13 @@ import java.util.concurrent.ThreadLocalRandom;
 /// Decides where a new consumer, or a new process of a temporary one, begins.
 ///
 /// @param earlier the entry of the other processes, or that of a consumer which an earlier daemon on this host has had
+/// @param mayReplaceSidecar see [ProcessState#mayPrecede]
 record NewConsumer(
         LocalConsumer.Context context,
         ConsumerOptions options,
         ConsumerClient client,
-        Optional<ConsumerEntry> earlier) {
+        Optional<ConsumerEntry> earlier,
+ boolean mayReplaceSidecar) {
 
     /// See [ConsumerNotes#isForgotten].
     Optional<String> place() {
@@ -37,6 +39,7 @@ record NewConsumer(
     /// Whether the program may have run before, so that it must not miss the records since then unnoticed.
     private boolean returns() {
         return client.connection().resumes()
+                || mayReplaceSidecar
                 || earlier.isPresent() && !options.isTemporary()
                 || place().filter(each -> context.notes().isForgotten(options.name(), each))
                         .isPresent();

@@ -56,21 +56,26 @@ public final class ProcessState {
     private boolean isEnding;
     private boolean isRefused;
 
+    /// Whether it is a temporary sidecar without a successor. Such a one can have crashed while the node had lost it.
+    private boolean mayHaveCrashed;
+
     /// The process has not connected yet.
     public ProcessState(ClientProcess process, LongSupplier nanos) {
         this.id = process.id();
         this.place = process.place();
         this.pid = process.pid();
         this.kind = process.lease();
+        this.mayHaveCrashed = process.isTemporary() && !place.isEmpty();
         this.nanos = nanos;
         this.lease = new ProcessLease(nanos.getAsLong(), false);
     }
 
-    public ProcessState(SavedProcess saved, LongSupplier nanos) {
+    public ProcessState(SavedProcess saved, boolean isTemporary, LongSupplier nanos) {
         this.id = saved.id();
         this.place = saved.place();
         this.pid = saved.pid();
         this.kind = saved.lease();
+        this.mayHaveCrashed = isTemporary && !place.isEmpty();
         this.nanos = nanos;
         this.phase = switch (saved.phase()) {
             case "connected", "lost" -> Phase.LOST;
@@ -116,6 +121,12 @@ public final class ProcessState {
         phase = Phase.CONNECTED;
         seconds = 0;
         isRefused = false;
+        mayHaveCrashed = process.isTemporary() && !place.isEmpty();
+    }
+
+    /// Another process of the same consumer or job has begun.
+    public void joinedBy(ClientProcess other) {
+        mayHaveCrashed &= !precedes(other);
     }
 
     public void heard() {
@@ -202,7 +213,7 @@ public final class ProcessState {
         return isCache() && lease.hasLapsed(nanos.getAsLong())
                 || switch (phase) {
                     case STARTING, CONNECTED -> false;
-                    case LOST -> seconds > RETURN_SECONDS;
+                    case LOST -> seconds > (mayHaveCrashed ? CRASH_SECONDS : RETURN_SECONDS);
                     case CLOSED -> isEnding || seconds > CLOSE_SECONDS;
                     case CRASHED -> seconds > CRASH_SECONDS;
                 };
@@ -211,6 +222,15 @@ public final class ProcessState {
     /// Whether a new sidecar can be the successor of this one.
     public boolean precedes(ClientProcess other) {
         return !place.isEmpty() && place.equals(other.place()) && !isConnected() && mayRun();
+    }
+
+    /// Whether a new sidecar can act for the program of this one, although it has other arguments.
+    public boolean mayPrecede(ClientProcess other) {
+        return !place.isEmpty() && host(place).equals(host(other.place())) && !isConnected() && mayRun();
+    }
+
+    private static String host(String place) {
+        return place.split("/", 2)[0];
     }
 
     // --- for operators

@@ -514,8 +514,15 @@ class LocalConsumerTest {
         stream = startTemporary(ClientProcess.create("pod-1", true));
         deliver();
         stream.close();
-        assertThat(pass(31, true)).doesNotContain("cache");
+        assertThat(pass(601, true)).doesNotContain("cache");
         assertThat(problems()).singleElement().asString().contains("'cache' has failed or lost 1 record");
+    }
+
+    @Test
+    void aSidecarWithOtherArgumentsGetsAGapAfterACrashOnItsHost() {
+        close(startTemporary(ClientProcess.create("web-1/a", true)));
+        stream = startTemporary(ClientProcess.create("web-1/b", true));
+        awaitGap();
     }
 
     @Test

@@ -100,7 +100,7 @@ class ProcessStateTest {
         ProcessState before = lease(lease);
         before.disconnected(true);
 
-        ProcessState state = new ProcessState(before.save(), () -> now);
+        ProcessState state = new ProcessState(before.save(), true, () -> now);
         pass(state, 6);
 
         assertThat(state.holdsLease()).isTrue();
@@ -119,6 +119,18 @@ class ProcessStateTest {
         assertThat(state.doubt()).contains("process 4711 at 10.0.0.5 calls with credentials that are refused");
 
         pass(state, ProcessState.RETURN_SECONDS + 1);
+        assertThat(state.hasEnded()).isTrue();
+    }
+
+    @Test
+    void aLostSidecarCountsLikeACrashedOneUntilItHasASuccessor() {
+        ProcessState state = new ProcessState(new ClientProcess(1, "web-1/a", true), () -> now);
+        state.disconnected(false);
+        pass(state, 300);
+        state.joinedBy(new ClientProcess(3, "web-1/b", true));
+        assertThat(state.hasEnded()).isFalse();
+
+        state.joinedBy(new ClientProcess(5, "web-1/a", true));
         assertThat(state.hasEnded()).isTrue();
     }
 
