@@ -7,7 +7,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ConsumerAck;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.text.JsonObject;
@@ -18,10 +18,10 @@ import dev.rumor.http.HttpError;
 import dev.rumor.http.Route;
 import dev.rumor.http.Worker;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Runs, lists and removes consumers, and shows their results.
 @NullMarked
-record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOnly) {
+record ConsumerEndpoint(Sessions sessions, ProcessEndpoint processes, ReaderLimit readers, boolean isReadOnly) {
 
     /// An acknowledgement arrives on another connection than its record, and the client has no number for that one.
     private static final long ANY_CONNECTION = 0;
@@ -47,7 +47,10 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                         "from",
                         "expire",
                         "temporary",
+                        "cache",
                         "process",
+                        "pid",
+                        "time",
                         "current"),
                 Route.write("DELETE", "/v1/consumers/*/failures", 0, this::dismiss, "host"),
                 Route.write(
@@ -58,7 +61,8 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                         "outcome",
                         "reason",
                         "reply",
-                        "process"),
+                        "process",
+                        "time"),
                 Route.get("/v1/jobs", this::listJobs, "host"),
                 Route.get("/v1/handling/*/*", this::handling, "within"));
     }
@@ -79,7 +83,8 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
 
     private ApiResponse consume(ApiRequest request) {
         String name = nameToChange(request);
-        boolean isTemporary = KeyEndpoint.flag(request, "temporary");
+        ProcessQuery query = ProcessQuery.ofStream(request, KeyEndpoint.flag(request, "temporary"));
+        boolean isTemporary = query.process().isTemporary();
         if (isTemporary && request.parameter("expire").isPresent()) {
             throw HttpError.invalid("a temporary consumer ends with its process, so it has no 'expire'");
         }
@@ -93,27 +98,12 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                             .orElse(plain);
         });
         boolean saysCurrent = KeyEndpoint.flag(request, "current");
-        Optional<ClientProcess> earlier = process(request).map(id -> new ClientProcess(id, "", isTemporary));
-        var connection = new ConsumerConnection(
-                earlier.orElseGet(() -> ClientProcess.create("", isTemporary)), ANY_CONNECTION, earlier.isPresent());
-        return new ApiResponse.WithStreamPlace(() -> open(request, options, connection, saysCurrent));
+        processes.checkUnshared(subject(name), query);
+        return new ApiResponse.WithStreamPlace(() -> open(request, options, query, saysCurrent));
     }
 
-    static Optional<Long> process(ApiRequest request) {
-        return request.parameter("process").map(text -> {
-            if (!text.matches("(?!0{16})[0-9a-f]{16}")) {
-                throw HttpError.invalid(
-                        "the parameter 'process' must be the value of the header Rumor-Process, not '" + text + "'");
-            }
-            return HexFormat.fromHexDigitsToLong(text);
-        });
-    }
-
-    /// Behind a load balancer, another daemon would otherwise count the request for its own consumer of that name.
-    static long acknowledgingProcess(ApiRequest request) {
-        return process(request)
-                .orElseThrow(() -> HttpError.invalid(
-                        "the parameter 'process' is missing; pass the value of the header Rumor-Process"));
+    private static String subject(String name) {
+        return "the consumer '" + name + "'";
     }
 
     private static Duration expiry(String text) {
@@ -123,8 +113,8 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
     }
 
     /// The limit is checked first, because a refused request must not create a consumer or end its connection.
-    private ApiResponse open(
-            ApiRequest request, ConsumerOptions options, ConsumerConnection connection, boolean saysCurrent) {
+    private ApiResponse open(ApiRequest request, ConsumerOptions options, ProcessQuery query, boolean saysCurrent) {
+        var connection = new ConsumerConnection(query.process(), ANY_CONNECTION, query.resumes());
         Runnable release = readers.tryAdd().orElseThrow(ReaderLimit::refusal);
         AtomicBoolean hasStream = new AtomicBoolean();
         request.answered().thenRun(() -> {
@@ -134,28 +124,31 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
         });
         return ApiResponse.after(consumers(request).open(options, connection), stream -> {
             hasStream.set(true);
+            var lines = new BatchStream<>(stream, sessions, release, new ConsumerLines(stream, saysCurrent)::part);
             return new ApiResponse.Streamed(
                     ApiResponse.JSON_LINES,
-                    new BatchStream<>(stream, sessions, release, new ConsumerLines(stream, saysCurrent)::part),
+                    processes.add(request, subject(options.name()), query, lines),
                     true,
-                    Map.of(
-                            "rumor-consumer",
-                            stream.isNew() ? "created" : "continued",
-                            "rumor-process",
-                            HexFormat.of().toHexDigits(connection.process().id())));
+                    Map.of("rumor-consumer", stream.isNew() ? "created" : "continued", "rumor-process", query.header()));
         });
     }
 
     private ApiResponse acknowledge(ApiRequest request) {
+        String name = nameToChange(request);
+        long process = ProcessQuery.acknowledgingProcess(request);
+        List<ConsumerAck> batch = AckRequest.parse(request);
+        Runnable renewal = processes.prepareRenewal(request, subject(name));
+        // A slow disk must not cost a lease. Only a durable consumer needs its position more than that.
+        boolean skipsSave = batch.isEmpty()
+                || processes
+                        .find(request, subject(name))
+                        .filter(each -> each.isLeased() && each.query().process().isTemporary())
+                        .isPresent();
+        CompletableFuture<Boolean> saved =
+                consumers(request).acknowledge(name, process, ANY_CONNECTION, batch, !skipsSave);
+        renewal.run();
         return ApiResponse.after(
-                consumers(request)
-                        .acknowledge(
-                                nameToChange(request),
-                                acknowledgingProcess(request),
-                                ANY_CONNECTION,
-                                AckRequest.parse(request),
-                                true),
-                isSaved -> ApiResponse.json(new JsonObject().put("saved", isSaved)));
+                saved, isSaved -> ApiResponse.json(new JsonObject().put("saved", isSaved || batch.isEmpty())));
     }
 
     private ApiResponse list(ApiRequest request) {

@@ -8,7 +8,6 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Outcome;
-import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.JsonObject;
@@ -21,7 +20,6 @@ import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,26 +32,34 @@ import org.jspecify.annotations.NullMarked;
 final class NamedWatchEndpoint {
 
     /// The client is a part of the key, so that no other one can acknowledge for a process.
-    private record WatchKey(String client, String name, long process) {}
+    private record WatchKey(String client, String name, long process) {
+
+        String subject() {
+            return "the watch '" + name + "'";
+        }
+    }
 
     private final Sessions sessions;
+    private final ProcessEndpoint processes;
     private final boolean isReadOnly;
     private final Map<WatchKey, NamedWatch> open = new HashMap<>();
 
-    NamedWatchEndpoint(Sessions sessions, boolean isReadOnly) {
+    NamedWatchEndpoint(Sessions sessions, ProcessEndpoint processes, boolean isReadOnly) {
         this.sessions = sessions;
+        this.processes = processes;
         this.isReadOnly = isReadOnly;
     }
 
     List<Route> routes() {
         return List.of(
-                Route.write("POST", "/v1/watches/*/keys", 0, this::watch, "prefix", "process"),
+                Route.write("POST", "/v1/watches/*/keys", 0, this::watch, "prefix", "process", "pid", "time"),
                 Route.write(
                         "POST",
                         "/v1/watches/*/ack",
                         CursorTracker.MAX_CHARACTERS,
                         this::acknowledge,
                         "process",
+                        "time",
                         "outcome",
                         "reason"));
     }
@@ -65,43 +71,46 @@ final class NamedWatchEndpoint {
     }
 
     private ApiResponse watch(ApiRequest request) {
-        Optional<Long> earlier = ConsumerEndpoint.process(request);
-        WatchKey key = key(
-                request, earlier.orElseGet(() -> ClientProcess.create("", true).id()));
+        ProcessQuery query = ProcessQuery.ofStream(request, true);
+        WatchKey key = key(request, query.process().id());
         String prefix = request.parameter("prefix").orElse("");
+        processes.checkUnshared(key.subject(), query);
         return new ApiResponse.WithStreamPlace(() -> ApiResponse.after(
-                sessions.of(request).jobs().watch(key.name(), prefix, new ClientProcess(key.process(), "", true), earlier.isPresent()),
-                watch -> stream(key, watch)));
+                sessions.of(request).jobs().watch(key.name(), prefix, query.process(), query.resumes()),
+                watch -> stream(request, key, query, watch)));
     }
 
     /// The last result of an earlier stream of the process would delay each wait, so that stream ends.
-    private ApiResponse stream(WatchKey key, NamedWatch watch) {
+    private ApiResponse stream(ApiRequest request, WatchKey key, ProcessQuery query, NamedWatch watch) {
         Optional.ofNullable(open.put(key, watch)).ifPresent(NamedWatch::close);
+        var lines = new BatchStream<>(watch, sessions, () -> open.remove(key, watch), new WatchLines());
         return new ApiResponse.Streamed(
                 ApiResponse.JSON_LINES,
-                new BatchStream<>(watch, sessions, () -> open.remove(key, watch), new WatchLines()),
+                processes.add(request, key.subject(), query, lines),
                 true,
-                Map.of("rumor-process", HexFormat.of().toHexDigits(key.process())));
+                Map.of("rumor-process", query.header()));
     }
 
     private ApiResponse acknowledge(ApiRequest request) {
-        WatchKey key = key(request, ConsumerEndpoint.acknowledgingProcess(request));
+        WatchKey key = key(request, ProcessQuery.acknowledgingProcess(request));
         String cursor = new String(request.body(), UTF_8).strip();
         String refusal = refusal(request);
         if (cursor.isEmpty() && !refusal.isEmpty()) {
             throw HttpError.invalid("outcome=failed needs the field 'ack' of the refused values in the body");
         }
+        Runnable renewal = processes.prepareRenewal(request, key.subject());
         NamedWatch watch = open.get(key);
         if (watch == null) {
             throw new HttpError(
                     ErrorCode.NOT_KNOWN,
-                    "the node " + sessions.of(request).localHost().name() + " has no stream of this process for the"
-                            + " watch '" + key.name() + "'; connect again");
+                    "the node " + sessions.of(request).localHost().name() + " has no stream of this process for "
+                            + key.subject() + "; connect again");
         } else if (cursor.isEmpty()) {
             watch.signal();
         } else {
             watch.acknowledge(cursor, refusal);
         }
+        renewal.run();
         return ApiResponse.json(new JsonObject());
     }
 

@@ -100,8 +100,10 @@ public final class Routes {
         List<Route> history = new HistoryEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> usage = new UsageEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> schemas = new SchemaEndpoint(sessions, options.isReadOnly()).routes();
-        List<Route> consumers = new ConsumerEndpoint(sessions, readers, options.isReadOnly()).routes();
-        List<Route> watches = new NamedWatchEndpoint(sessions, options.isReadOnly()).routes();
+        ProcessEndpoint processes = new ProcessEndpoint(sessions, loop, options.isReadOnly());
+        List<Route> consumers = new ConsumerEndpoint(sessions, processes, readers, options.isReadOnly()).routes();
+        List<Route> watches = new NamedWatchEndpoint(sessions, processes, options.isReadOnly()).routes();
+        List<Route> cursors = CursorRoutes.of(records, keyList, keys);
         List<Route> others = List.of(
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
@@ -132,7 +134,7 @@ public final class Routes {
                 options.hasOpenMetrics()
                         ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
                         : Route.probe("/metrics", metrics::scrapeIfAllowed));
-        return Stream.of(others, history, usage, schemas, consumers, watches, CursorRoutes.of(records, keyList, keys))
+        return Stream.of(others, history, usage, schemas, consumers, watches, processes.routes(), cursors)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -895,10 +895,19 @@ paths:
           in: query
           description: |
             The consumer belongs to one process. Many processes can share its name, and each gets all records. It ends
-            two seconds after the client has closed the connection, or after 30 seconds without an acknowledgement,
-            which can be empty. It excludes `expire`.
+            with its process, but not by silence while the connection is open. It excludes `expire`.
           allowEmptyValue: true
           schema: { type: boolean, default: false }
+        - name: cache
+          in: query
+          description: |
+            The process uses no data without a lease, and empties its cache whenever the lease has lapsed. So the node
+            ends the consumer when its lease has expired, and waits succeed without it. It implies `temporary`, and
+            needs `time`. After a last line with the code `stopped`, end the process with `DELETE /v1/processes/{id}`.
+          allowEmptyValue: true
+          schema: { type: boolean, default: false }
+        - { $ref: "#/components/parameters/time" }
+        - { $ref: "#/components/parameters/pid" }
         - name: process
           in: query
           description: |
@@ -950,6 +959,7 @@ paths:
             The header `Rumor-Process` of the response with the records. The status is 404 if the consumer of this
             node has no such process.
           schema: { $ref: "#/components/schemas/Process" }
+        - { $ref: "#/components/parameters/time" }
         - name: outcome
           in: query
           description: |
@@ -966,8 +976,7 @@ paths:
           schema: { type: string }
       requestBody:
         description: |
-          The fields `ack` of 1 to 1,000 lines, separated by white space. With `process`, an empty body is a sign of
-          life.
+          The fields `ack` of 1 to 1,000 lines, separated by white space. An empty body is a sign of life.
         required: true
         content:
           text/plain:
@@ -982,7 +991,9 @@ paths:
                 required: [saved]
                 properties:
                   saved:
-                    description: False if the disk is faulty or slow. The records can then repeat after a restart.
+                    description: >-
+                      If false, the records of this request can repeat after a restart: the disk is faulty or slow, or
+                      the consumer is temporary and was opened with `time`, so that the node does not wait for the disk.
                     type: boolean
                 additionalProperties: true
         "400": { $ref: "#/components/responses/Problem" }
@@ -1001,8 +1012,8 @@ paths:
       description: |
         The response begins with `reset` and all values, and has an empty line every two seconds while it is idle. After
         any end, connect again with `process`. Waits for the keys and deployments need the acknowledgement of each
-        process. A process ends two seconds after it has closed the connection, or after 30 seconds without an
-        acknowledgement. The client needs the right `get`, and the cluster needs the version 0.7.
+        process, also of a silent one while its connection is open.
+        The client needs the right `get`, and the cluster needs the version 0.7.
       parameters:
         - { $ref: "#/components/parameters/watch" }
         - name: prefix
@@ -1013,6 +1024,8 @@ paths:
           in: query
           description: The header `Rumor-Process` of the previous response, if this process connects again.
           schema: { $ref: "#/components/schemas/Process" }
+        - { $ref: "#/components/parameters/time" }
+        - { $ref: "#/components/parameters/pid" }
       responses:
         "200":
           description: An endless response. The schema describes each line that is not empty.
@@ -1044,6 +1057,7 @@ paths:
           required: true
           description: The header `Rumor-Process` of the response with the keys.
           schema: { $ref: "#/components/schemas/Process" }
+        - { $ref: "#/components/parameters/time" }
         - name: outcome
           in: query
           description: With `failed`, the program keeps its earlier values, and waits and deployments fail.
@@ -1069,6 +1083,31 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/processes/{id}:
+    delete:
+      operationId: endProcess
+      tags: [consumers]
+      summary: Give up the lease of a consumer or a watch, so that its end delays no wait.
+      description: |
+        The process first stops trusting its data, then sends this request, and then closes its stream. Without the
+        request, it counts until its lease has expired. Do not send it for a reconnection.
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: The header `Rumor-Process` of the stream.
+          schema: { $ref: "#/components/schemas/Process" }
+      responses:
+        "200":
+          description: The process has no lease on this node. An unknown id and a repeated request succeed too.
+          content:
+            application/json:
+              schema: { type: object }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/handling/{origin}/{number}:
@@ -2319,6 +2358,19 @@ components:
       required: true
       description: The name of a watch. All processes of a program use the same one.
       schema: { type: string, pattern: "^(?!\\.+$)[A-Za-z0-9._-]{1,64}$" }
+    time:
+      name: time
+      in: query
+      description: |
+        Asks for a lease, and is the present time of the process in milliseconds. The clock must count the time in which
+        the host is suspended, and must never go back. The answer is a line in the stream that is open now. An
+        acknowledgement can have this parameter only if the request for its stream had it. Send one every two seconds.
+      schema: { type: integer, format: int64, minimum: -9000000000000000, maximum: 9000000000000000 }
+    pid:
+      name: pid
+      in: query
+      description: The id of the process in its operating system. Results and lists name it if the process is silent.
+      schema: { type: integer, format: int64, minimum: 0, maximum: 4294967295 }
     origin:
       name: origin
       in: path
@@ -2686,10 +2738,29 @@ components:
     Process:
       type: string
       pattern: "^[0-9a-f]{16}$"
+    Lease:
+      description: Answers the parameter `time`, and needs no acknowledgement.
+      type: object
+      required: [current_until]
+      properties:
+        current_until:
+          description: The process is current until this time on its own clock, or until the stream ends.
+          type: integer
+          format: int64
+      additionalProperties: true
+    NoLease:
+      description: Answers the parameter `time`, and needs no acknowledgement. An earlier lease remains valid.
+      type: object
+      required: [no_lease]
+      properties:
+        no_lease: { type: string, description: The reason for people. }
+      additionalProperties: true
     ConsumerLine:
       oneOf:
         - { $ref: "#/components/schemas/Record", required: [ack] }
         - { $ref: "#/components/schemas/Gap", required: [ack] }
+        - { $ref: "#/components/schemas/Lease" }
+        - { $ref: "#/components/schemas/NoLease" }
         - description: Only with the parameter `current`. It needs no acknowledgement.
           type: object
           required: [current]
@@ -2706,6 +2777,8 @@ components:
     WatchLine:
       oneOf:
         - { $ref: "#/components/schemas/KeyValue" }
+        - { $ref: "#/components/schemas/Lease" }
+        - { $ref: "#/components/schemas/NoLease" }
         - description: The values are complete. Use them, and then acknowledge this text.
           type: object
           required: [ack]

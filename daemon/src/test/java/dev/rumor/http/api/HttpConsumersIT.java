@@ -34,6 +34,7 @@ class HttpConsumersIT {
             "POST " + ACK,
             "DELETE /v1/consumers/purge",
             "DELETE " + FAILURES,
+            "DELETE /v1/processes/0123456789abcdef",
             "POST /v1/broadcast?wait=handled");
 
     @TempDir
@@ -422,6 +423,8 @@ class HttpConsumersIT {
             assertRefused(post(node, ack(node, "?reply=" + "x".repeat(1_025)), id), 413, "the limit is 1024");
             assertRefused(post(node, ack(node, ""), id + " next"), 400, "'next' is not a record id");
             assertRefused(post(node, ack(node, "?outcome=done"), id), 400, "handled, failed, skipped or retrying");
+            assertRefused(post(node, ack(node, "?time=soon"), id), 400, "must be an integer");
+            assertRefused(post(node, ack(node, "?time=1"), id), 400, "opened without the parameter 'time'");
             assertRefused(post(node, ack(node, "?reason=x"), id), 400, "needs 'outcome'");
             assertRefused(post(node, ack(node, "?outcome=failed&reply=x"), id), 400, "use 'reason'");
             assertRefused(post(node, ack(node, "?outcome=retrying"), id + " " + ids.get(1)), 400, "one id");
@@ -443,11 +446,18 @@ class HttpConsumersIT {
         assertRefused(
                 post(node, RECORDS + "?topic=a", ""),
                 400,
-                "known parameters: current, expire, from, process, temporary, topics");
+                "known parameters: cache, current, expire, from, pid, process, temporary, time, topics");
         assertRefused(post(node, RECORDS + "?temporary&expire=1h", ""), 400, "has no 'expire'");
         assertRefused(post(node, RECORDS + "?temporary=yes", ""), 400, "true or false");
         assertRefused(post(node, RECORDS + "?process=7", ""), 400, "the header Rumor-Process");
         assertRefused(post(node, RECORDS + "?process=" + "0".repeat(16), ""), 400, "the header Rumor-Process");
+        assertRefused(post(node, RECORDS + "?cache", ""), 400, "needs 'time'");
+        assertRefused(post(node, RECORDS + "?cache&time=1&expire=1h", ""), 400, "has no 'expire'");
+        for (String time : List.of("", "1.5", "1e3", "now", "9000000000000001", "-9000000000000001", "9".repeat(30))) {
+            assertRefused(post(node, RECORDS + "?time=" + time, ""), 400, "'time' must be an integer from");
+        }
+        assertRefused(post(node, RECORDS + "?pid=-1", ""), 400, "'pid' must be an integer from 0 to 4294967295");
+        assertRefused(http.send(node, "DELETE", "/v1/processes/7", ""), 400, "the header Rumor-Process");
         assertRefused(http.get(node, RECORDS), 405, "supports only POST");
         assertRefused(post(node, "/v1/broadcast?wait=handled&within=25h", ""), 400, "24");
         assertRefused(post(node, "/v1/broadcast?wait=handle", ""), 400, "all, handled or a number");

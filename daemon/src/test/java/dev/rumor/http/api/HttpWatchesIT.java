@@ -170,6 +170,9 @@ class HttpWatchesIT {
         String ack = ACK + openAndAccept().process();
         assertRefused("/v1/watches/a%20b/keys", "", "the name of a watch must be");
         assertRefused(ACK, "", "'process' is missing");
+        assertRefused(KEYS + "&time=1.5", "", "'time' must be an integer");
+        assertRefused(KEYS + "&time=1&cache", "", "unknown parameter 'cache'");
+        assertRefused(ack + "&time=1", "", "opened without the parameter 'time'");
         assertRefused(ack, "nonsense", "cursor");
         assertRefused(ack + "&outcome=failed", "", "needs the field 'ack'");
         assertRefused(ack + "&outcome=skipped", "", "handled or failed");
