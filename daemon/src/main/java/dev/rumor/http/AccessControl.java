@@ -2,6 +2,7 @@ package dev.rumor.http;
 
 import dev.rumor.api.Authenticator;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.Sockets;
@@ -88,7 +89,16 @@ final class AccessControl {
         return Optional.ofNullable(authorization)
                 .map(this::rightsOfHeader)
                 .or(() -> rightsOfConnection(channel))
-                .orElseThrow(() -> unauthorized("this node requires a token: " + dialect.tokenAdvice()));
+                .orElseThrow(() -> unauthorized(
+                        hasCertificate(channel)
+                                ? "this node does not accept the client certificate: it is expired, revoked or from"
+                                        + " another authority, or it names no client of the access file"
+                                : "this node requires a token: " + dialect.tokenAdvice()));
+    }
+
+    private static boolean hasCertificate(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls != null && !Certificates.remote(tls.engine().getSession()).isEmpty();
     }
 
     /// See [Authenticator#delayOfWrites].

@@ -299,6 +299,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             return true;
         } catch (HttpError refused) {
             countRefusal(HttpDropReason.AUTHENTICATION_FAILED, refused.getMessage());
+            requested.onRefusal().accept(match.queryParameters());
             keepAlive = false;
             write(server.dialect.render(refused));
             return false;
@@ -461,6 +462,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         };
         if (error.code() == ErrorCode.DENIED) {
             countRefusal(HttpDropReason.PERMISSION_DENIED, error.getMessage());
+            route.onRefusal().accept(running.queryParameters());
         }
         return error;
     }

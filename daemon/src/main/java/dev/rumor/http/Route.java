@@ -2,7 +2,9 @@ package dev.rumor.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// A method and path, and the handler for them. `http.api.Routes` lists all routes of a node.
 ///
@@ -12,6 +14,7 @@ import java.util.Set;
 /// @param isProbe whether this is a health check or the metrics. Any host name and parameters are accepted,
 ///     because load balancers and Prometheus add their own, and the response contains no user data.
 /// @param isWrite whether the request changes data, so that web pages of other origins must not send it
+/// @param onRefusal gets the parameters of a request whose credentials or rights are not accepted
 public record Route(
         String method,
         List<String> path,
@@ -20,7 +23,8 @@ public record Route(
         boolean isProbe,
         boolean isWrite,
         Access access,
-        RouteHandler handler) {
+        RouteHandler handler,
+        Consumer<Map<String, List<String>>> onRefusal) {
 
     /// The requirements for a request if the node uses security.
     public enum Access {
@@ -37,43 +41,44 @@ public record Route(
     private static final String ANY = "*";
     private static final String REST = "**";
 
-    public static Route get(String path, RouteHandler handler, String... queryParameters) {
-        return new Route(
-                "GET", segments(path), 0, Set.of(queryParameters), false, false, Access.AUTHENTICATED, handler);
-    }
-
-    /// A `POST` that changes nothing.
-    public static Route query(String path, int maxBodyBytes, RouteHandler handler, String... queryParameters) {
-        return new Route(
-                "POST",
-                segments(path),
-                maxBodyBytes,
-                Set.of(queryParameters),
-                false,
-                false,
-                Access.AUTHENTICATED,
-                handler);
-    }
-
-    public static Route probe(String path, RouteHandler handler) {
-        return new Route("GET", segments(path), 0, Set.of(), true, false, Access.AUTHENTICATED, handler);
-    }
-
-    public static Route write(
-            String method, String path, int maxBodyBytes, RouteHandler handler, String... queryParameters) {
+    private static Route of(
+            String method, String path, int maxBodyBytes, boolean isWrite, RouteHandler handler, String... parameters) {
         return new Route(
                 method,
                 segments(path),
                 maxBodyBytes,
-                Set.of(queryParameters),
+                Set.of(parameters),
                 false,
-                true,
+                isWrite,
                 Access.AUTHENTICATED,
-                handler);
+                handler,
+                _ -> {});
+    }
+
+    public static Route get(String path, RouteHandler handler, String... queryParameters) {
+        return of("GET", path, 0, false, handler, queryParameters);
+    }
+
+    /// A `POST` that changes nothing.
+    public static Route query(String path, int maxBodyBytes, RouteHandler handler, String... queryParameters) {
+        return of("POST", path, maxBodyBytes, false, handler, queryParameters);
+    }
+
+    public static Route probe(String path, RouteHandler handler) {
+        return new Route("GET", segments(path), 0, Set.of(), true, false, Access.AUTHENTICATED, handler, _ -> {});
+    }
+
+    public static Route write(
+            String method, String path, int maxBodyBytes, RouteHandler handler, String... queryParameters) {
+        return of(method, path, maxBodyBytes, true, handler, queryParameters);
     }
 
     public Route with(Access required) {
-        return new Route(method, path, maxBodyBytes, queryParameters, isProbe, isWrite, required, handler);
+        return new Route(method, path, maxBodyBytes, queryParameters, isProbe, isWrite, required, handler, onRefusal);
+    }
+
+    public Route whenRefused(Consumer<Map<String, List<String>>> listener) {
+        return new Route(method, path, maxBodyBytes, queryParameters, isProbe, isWrite, access, handler, listener);
     }
 
     private static List<String> segments(String path) {

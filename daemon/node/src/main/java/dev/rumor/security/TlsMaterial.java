@@ -9,15 +9,13 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /// Everything that a node derives from its secret file, or from its certificate files.
 ///
@@ -69,7 +67,7 @@ record TlsMaterial(
             }
             byte[] admission = Admission.create(own, cluster, name, key.publicKey());
             HttpsKeys keys = new HttpsKeys(own, List.of(key), new byte[0], List.of());
-            SslContext https = new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, keys, trustManagers(authorities));
+            SslContext https = new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, keys, new HttpsClients(authorities));
             return new TlsMaterial(
                     List.of(),
                     List.of(),
@@ -84,16 +82,22 @@ record TlsMaterial(
         }
     }
 
-    private static TrustManager[] trustManagers(List<X509Certificate> authorities)
-            throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        for (X509Certificate each : authorities) {
-            store.setCertificateEntry("authority " + store.size(), each);
+    /// Names the authorities to a client, and lets each certificate pass, because
+    /// [NodeSecurity#rightsOfCertificate] verifies it for each request. A process whose certificate has expired can
+    /// then still say that it runs, and it gets an explanation.
+    private record HttpsClients(List<X509Certificate> authorities) implements X509TrustManager {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            throw new CertificateException("this context is only for a server");
         }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return factory.getTrustManagers();
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return authorities.toArray(X509Certificate[]::new);
+        }
     }
 
     // In the following contexts, TLS checks only that the other side has the key of its certificate.

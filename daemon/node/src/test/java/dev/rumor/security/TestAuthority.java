@@ -94,7 +94,7 @@ public final class TestAuthority {
         return issue(file, owner, Instant.now().plus(Duration.ofDays(90)));
     }
 
-    Path issue(Path file, String owner, Instant end, KeyPurposeId... usages) throws Exception {
+    public Path issue(Path file, String owner, Instant end, KeyPurposeId... usages) throws Exception {
         return issue(file, new GeneralName(GeneralName.uniformResourceIdentifier, "rumor://" + owner), end, usages);
     }
 

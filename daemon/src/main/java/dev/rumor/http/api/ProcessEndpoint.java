@@ -55,6 +55,17 @@ final class ProcessEndpoint {
                 sessions.of(request).consumers().endProcess(process), _ -> ApiResponse.json(new JsonObject()));
     }
 
+    /// A process whose token has expired runs on with old data, so the node must go on counting it.
+    List<Route> reportingRefusals(List<Route> routes) {
+        return routes.stream().map(each -> each.whenRefused(this::refused)).toList();
+    }
+
+    private void refused(Map<String, List<String>> parameters) {
+        for (String text : parameters.getOrDefault("process", List.of())) {
+            ProcessQuery.parseId(text).ifPresent(sessions.node()::processRefused);
+        }
+    }
+
     /// The node grants a lease to an id, so two streams with one id could get each other's leases.
     void checkUnshared(String subject, ProcessQuery query) {
         OpenStream other = open.get(query.process().id());
