@@ -606,7 +606,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             then.run();
             return;
         }
-        deadline.set(server.timeout.multipliedBy(STREAM_TIMEOUTS));
+        if (stream == null || !stream.waitsForClient()) {
+            deadline.set(server.timeout.multipliedBy(STREAM_TIMEOUTS));
+        }
         server.limits.unsent().set(channel, bytes);
         written.addListener(done -> {
             server.limits.unsent().set(channel, 0);

@@ -209,6 +209,10 @@ final class ResponseStream {
         }
     }
 
+    boolean waitsForClient() {
+        return body.waitsForClient();
+    }
+
     void closedByClient() {
         body.closedByClient();
     }

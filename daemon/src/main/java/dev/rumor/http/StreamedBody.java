@@ -29,6 +29,11 @@ public interface StreamedBody {
         return false;
     }
 
+    /// Whether the client may stop reading for any time, unless the server needs the memory.
+    default boolean waitsForClient() {
+        return false;
+    }
+
     /// Precedes [#close] if the side of the client has closed the connection.
     default void closedByClient() {}
 

@@ -91,6 +91,12 @@ final class ProcessStream implements StreamedBody {
         return source.writesEmptyLines();
     }
 
+    /// The open connection shows that a frozen process still exists.
+    @Override
+    public boolean waitsForClient() {
+        return true;
+    }
+
     @Override
     public void closedByClient() {
         source.closedByClient();

@@ -68,7 +68,7 @@ class HttpServerIT {
                         Route.get(
                                 "/items/*", request -> ApiResponse.text("item " + request.pathParameters()), "colour"),
                         Route.get("/files/**", request -> ApiResponse.text("file " + request.pathParameters())),
-                        Route.get("/endless", this::writeEndlessly, "list"),
+                        Route.get("/endless", this::writeEndlessly, "list", "patient"),
                         Route.get("/events", this::events, "list"),
                         Route.write(
                                 "POST",
@@ -88,9 +88,17 @@ class HttpServerIT {
     }
 
     private ApiResponse writeEndlessly(ApiRequest request) {
-        return new ApiResponse.Streamed(type(request), receiver -> {
-            streamedBytes.addAndGet(CHUNK.length());
-            receiver.accept(() -> part(CHUNK, false));
+        return new ApiResponse.Streamed(type(request), new StreamedBody() {
+            @Override
+            public void next(Consumer<Supplier<Part>> receiver) {
+                streamedBytes.addAndGet(CHUNK.length());
+                receiver.accept(() -> part(CHUNK, false));
+            }
+
+            @Override
+            public boolean waitsForClient() {
+                return request.parameter("patient").isPresent();
+            }
         });
     }
 
@@ -688,6 +696,20 @@ class HttpServerIT {
             assertThat(streamedBytes.get()).isLessThan(32 << 20);
         }
         await().until(() -> server.streams() == 0 && server.connections() == 0);
+    }
+
+    @Test
+    void aStreamThatWaitsForItsClientOutlastsALaterOneThatTimesOut() throws IOException {
+        start(Duration.ofSeconds(1));
+        try (RawHttpClient frozen = client()) {
+            frozen.send("GET /endless?patient HTTP/1.1\r\nHost: x\r\n\r\n").readHead();
+            try (RawHttpClient later = client()) {
+                later.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n").readHead();
+                await().until(() -> drops.contains(HttpDropReason.TIMEOUT));
+                await().during(Duration.ofSeconds(2)).until(() -> server.streams() == 1);
+            }
+            assertThat(drops).containsExactly(HttpDropReason.TIMEOUT);
+        }
     }
 
     @Test
