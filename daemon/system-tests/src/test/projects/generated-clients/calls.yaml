@@ -51,6 +51,7 @@
 - { jobs: {}, repeat: true, has: '"installed"' }
 - { acknowledgeWatch: { name: shop, process: $process, body: $ack, outcome: failed, reason: no flag } }
 - { jobs: {}, has: 'failing: no flag' }
+- { endProcess: { id: $consumer } }
 - { broadcastBatch: { body: [{ topic: b, payload: Åre }, { topic: c, payload_base64: /wCA }], wait: all }, status: 201, has: '"count":2' }
 - { broadcastBatch: { body: [{ topic: auto, payload: x }], wait: handled, within: 5m }, status: 201, has: '"state":"handled"' }
 - { broadcastBatch: { body: [{ topic: auto, payload: x }, { payload: y }], wait: handled, within: 1ms }, status: 424, has: '"handled":false' }

@@ -918,7 +918,7 @@ paths:
           in: query
           description: |
             Adds one line with `current`. Without `process`, it is the first line. Otherwise it follows the gaps that
-            the node knows to be waiting, so a cache is unreliable until then.
+            the node knows to be waiting. It is no lease.
           allowEmptyValue: true
           schema: { type: boolean, default: false }
       responses:
@@ -2804,8 +2804,9 @@ components:
         state:
           type: string
           description: >-
-            running, stuck if a record has waited for a minute, failing, stopped, or unknown if its host is silent or
-            has left. A temporary consumer has the state of its worst process. Later releases can add states.
+            running, stuck if a record has waited for a minute or a process is silent, failing, stopped, or unknown if
+            its host is silent or has left. A temporary consumer has the state of its worst process. Later releases can
+            add states.
         description: { type: string, description: The state for people., examples: [stopped for 2 h] }
         processes: { type: integer, description: "The processes of a temporary consumer, if they are known." }
         processes_in_state: { type: integer, description: Those of them that have its state. }
@@ -2876,7 +2877,7 @@ components:
                   states.
               description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
               processes: { type: integer, description: The processes that have handled it; 0 in each other state. }
-              ended: { type: boolean, description: Present if it is handled only because all processes have ended. }
+              ended: { type: boolean, description: "Present if all processes have ended without a result, so its state is removed." }
               cut_short: { type: boolean, description: Present if the node has stopped during the wait. Wait again. }
               reply: { type: string, description: Only for a client that may read the topic. }
             additionalProperties: true

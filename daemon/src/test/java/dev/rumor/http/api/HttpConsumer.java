@@ -4,14 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.node.Rumor;
+import dev.rumor.node.TestTimeout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.function.LongSupplier;
 import tools.jackson.databind.JsonNode;
 
 /// Reads the lines of a consumer, or of a watch with a name.
@@ -48,7 +52,7 @@ final class HttpConsumer implements AutoCloseable {
 
     /// @param query empty, or parameters that begin with `?`
     String ackPath(String query) {
-        return response().uri().getPath().replaceFirst("records$", "ack?") + process() + query.replace('?', '&');
+        return response().uri().getPath().replaceFirst("(records|keys)$", "ack?") + process() + query.replace('?', '&');
     }
 
     /// Null after the complete response.
@@ -65,8 +69,29 @@ final class HttpConsumer implements AutoCloseable {
         return HttpTestClient.json(line);
     }
 
+    /// Skips the answers about the lease.
     String nextAck() throws IOException {
-        return next().get("ack").asString();
+        JsonNode line = next();
+        while (line.has("current_until") || line.has("no_lease")) {
+            line = next();
+        }
+        return line.get("ack").asString();
+    }
+
+    /// Asks for a lease until an answer has this field. No record may arrive meanwhile.
+    JsonNode awaitAnswer(String field, LongSupplier clock) throws IOException, InterruptedException {
+        for (long end = System.nanoTime() + TestTimeout.LIMIT.toNanos(); ; ) {
+            URI uri = response.uri().resolve(ackPath("?time=" + clock.getAsLong()));
+            HttpResponse<String> sign = client.send(
+                    HttpRequest.newBuilder(uri).POST(BodyPublishers.noBody()).build(), BodyHandlers.ofString());
+            assertThat(sign.statusCode()).as(sign.body()).isEqualTo(200);
+            JsonNode answer = next();
+            if (answer.has(field)) {
+                return answer;
+            }
+            assertThat(answer.propertyNames()).containsAnyOf("current_until", "no_lease");
+            assertThat(System.nanoTime() - end).as("the last answer is %s", answer).isNegative();
+        }
     }
 
     @Override

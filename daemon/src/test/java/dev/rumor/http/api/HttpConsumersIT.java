@@ -362,7 +362,7 @@ class HttpConsumersIT {
     }
 
     @Test
-    void aClosedConnectionEndsATemporaryConsumerAndFailsNoWait() throws Exception {
+    void aClosedConnectionEndsATemporaryConsumerWhichHasThenHandledNothing() throws Exception {
         Rumor node = nodes.start("n1");
         CompletableFuture<HttpResponse<String>> waiting;
         try (HttpConsumer purge = consume(node, TEMPORARY)) {
@@ -371,7 +371,8 @@ class HttpConsumersIT {
                     Thread::startVirtualThread);
             purge.nextAck();
         }
-        assertThat(waiting.get().statusCode()).as(waiting.get().body()).isEqualTo(201);
+        assertThat(waiting.get().statusCode()).as(waiting.get().body()).isEqualTo(424);
+        assertThat(waiting.get().body()).contains("\"handled_hosts\":0", "\"state\":\"removed\"", "\"ended\":true");
         await().until(() -> consumers(node, "").isEmpty());
     }
 
@@ -381,7 +382,7 @@ class HttpConsumersIT {
         try (HttpConsumer purge = consume(node, TEMPORARY)) {
             String id = send(node, "one");
             assertThat(purge.nextAck()).isEqualTo(id);
-            acknowledge(node, "?" + purge.process(), "");
+            assertThat(post(node, ack(node, ""), "").body()).isEqualTo("{\"saved\":true}\n");
             assertThat(result(node, id)).isEqualTo("waiting");
             assertRefused(post(node, ACK + "?process=0123456789abcdef", ""), 404, "no such process");
         }

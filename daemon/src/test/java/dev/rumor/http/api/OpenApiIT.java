@@ -64,6 +64,7 @@ class OpenApiIT {
         checkConsumers(node);
         checkTemporaryConsumer(node);
         checkWatchWithAName(node);
+        checkLeases(node);
         checkSenderThatIsCutOff(directory);
         checkJobs(node);
         checkErrors(node);
@@ -327,6 +328,22 @@ class OpenApiIT {
             change(node, "DELETE", path + "/failures", "?host=missing", "", 404);
             change(node, "DELETE", path, "", "", 200);
         }
+    }
+
+    private void checkLeases(Rumor node) throws Exception {
+        String process;
+        try (HttpConsumer consumer = new HttpConsumer(http, node, "c", "?temporary&topics=leased&time=0&pid=7")) {
+            process = consumer.header("Rumor-Process");
+            JsonNode granted = consumer.awaitAnswer("current_until", () -> 0);
+            node.broadcast("leased", new byte[0]).join();
+            consumer.nextAck();
+            JsonNode refused = consumer.awaitAnswer("no_lease", () -> 0);
+            List<String> lines = List.of(granted.toString(), refused.toString());
+            api.check("POST", "/v1/consumers/{name}/records", consumer.response(), lines);
+            api.check("POST", "/v1/watches/{name}/keys", consumer.response(), lines);
+        }
+        assertThat(send(node, "DELETE", "/v1/processes/{id}", "/v1/processes/" + process, "").statusCode())
+                .isEqualTo(200);
     }
 
     private void checkWatchWithAName(Rumor node) throws Exception {

@@ -24,6 +24,7 @@ record ConsumerNames(OutputNames output, Path directory, Host host, Host other) 
     void collect() throws IOException {
         useCommand();
         useHttp();
+        useLease();
         useJob();
     }
 
@@ -79,6 +80,36 @@ record ConsumerNames(OutputNames output, Path directory, Host host, Host other) 
             Stream.of(record, OutputNames.parse(lines.next()))
                     .forEach(line -> output.addFields("http " + route + " " + response.statusCode() + " ", line));
         }
+    }
+
+    private void useLease() {
+        String route = "POST /v1/consumers/NAME/records";
+        HttpResponse<Stream<String>> response =
+                host.send("POST", "/v1/consumers/rows/records?topics=rows&temporary&time=0", "", BodyHandlers.ofLines());
+        String process = response.headers().firstValue("Rumor-Process").orElseThrow();
+        try (Stream<String> body = response.body()) {
+            Iterator<String> lines = body.filter(line -> !line.isEmpty()).iterator();
+            Runnable ask = () ->
+                    host.send("POST", "/v1/consumers/rows/ack?time=0&process=" + process, "", BodyHandlers.ofString());
+            output.addFields("http " + route + " 200 ", answerWith("current_until", lines, ask));
+            output.command(host, "broadcast", "--topic=rows", "text");
+            answerWith("ack", lines, () -> {});
+            ask.run();
+            output.addFields("http " + route + " 200 ", answerWith("no_lease", lines, ask));
+            output.addResponse(
+                    "DELETE /v1/processes/ID",
+                    host.send("DELETE", "/v1/processes/" + process, "", BodyHandlers.ofString()));
+        }
+        await("the end of the consumer").until(() -> !host.get("/v1/consumers").body().contains("rows"));
+    }
+
+    private static JsonNode answerWith(String field, Iterator<String> lines, Runnable ask) {
+        JsonNode line = OutputNames.parse(lines.next());
+        while (!line.has(field)) {
+            ask.run();
+            line = OutputNames.parse(lines.next());
+        }
+        return line;
     }
 
     private void useJob() throws IOException {
