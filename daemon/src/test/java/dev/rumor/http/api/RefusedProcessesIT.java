@@ -51,7 +51,7 @@ class RefusedProcessesIT {
 
     @BeforeEach
     void start() throws Exception {
-        authority = new TestAuthority();
+        authority = new TestAuthority("EC");
         String pem = authority.issue(file("n1.pem"), "default/node/n1").toString();
         String ca = Files.writeString(file("ca"), authority.markedPem()).toString();
         String access = Files.writeString(file("access"), "web write news").toString();
@@ -129,10 +129,11 @@ class RefusedProcessesIT {
 
     @Test
     void aCertificateThatIsNotAcceptedIsReportedAndHasNoRights() throws Exception {
+        // Both authorities have the same name, so the client also sends the foreign certificate.
         Instant past = Instant.now().minusSeconds(60);
         for (Path certificate : List.of(
                 authority.issue(file("expired.pem"), "default/client/web", past),
-                new TestAuthority().issue(file("foreign.pem"), "default/client/web"),
+                new TestAuthority("EC").issue(file("foreign.pem"), "default/client/web"),
                 authority.issue(file("unlisted.pem"), "default/client/other"))) {
             refused.clear();
             HttpResponse<String> response = send(certificate, ACK + PROCESS);
