@@ -67,7 +67,8 @@ record TlsMaterial(
             }
             byte[] admission = Admission.create(own, cluster, name, key.publicKey());
             HttpsKeys keys = new HttpsKeys(own, List.of(key), new byte[0], List.of());
-            SslContext https = new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, keys, new HttpsClients(authorities));
+            SslContext https =
+                    new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, keys, new HttpsClients(authorities));
             return new TlsMaterial(
                     List.of(),
                     List.of(),

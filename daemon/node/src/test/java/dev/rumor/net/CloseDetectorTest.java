@@ -69,7 +69,8 @@ class CloseDetectorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Connection reset, true", "Broken pipe, true", "Connection timed out, false", "No route to host, false"})
+    @CsvSource({"Connection reset, true", "Broken pipe, true", "Connection timed out, false", "No route to host, false"
+    })
     void withoutEpollTheTextDecides(String text, boolean isOtherSide) {
         assertSide(new SocketException(text), isOtherSide);
     }
