@@ -129,7 +129,11 @@ record ConsumerEndpoint(Sessions sessions, ProcessEndpoint processes, ReaderLimi
                     ApiResponse.JSON_LINES,
                     processes.add(request, subject(options.name()), query, lines),
                     true,
-                    Map.of("rumor-consumer", stream.isNew() ? "created" : "continued", "rumor-process", query.header()));
+                    Map.of(
+                            "rumor-consumer",
+                            stream.isNew() ? "created" : "continued",
+                            "rumor-process",
+                            query.header()));
         });
     }
 
@@ -142,7 +146,8 @@ record ConsumerEndpoint(Sessions sessions, ProcessEndpoint processes, ReaderLimi
         boolean skipsSave = batch.isEmpty()
                 || processes
                         .find(request, subject(name))
-                        .filter(each -> each.isLeased() && each.query().process().isTemporary())
+                        .filter(each ->
+                                each.isLeased() && each.query().process().isTemporary())
                         .isPresent();
         CompletableFuture<Boolean> saved =
                 consumers(request).acknowledge(name, process, ANY_CONNECTION, batch, !skipsSave);

@@ -117,7 +117,8 @@ final class ProcessEndpoint {
             if (!answer.isCancelled()) {
                 Renewal line = failure == null
                         ? renewal
-                        : Renewal.refused(String.valueOf(NodeException.of(failure).getMessage()));
+                        : Renewal.refused(
+                                String.valueOf(NodeException.of(failure).getMessage()));
                 Loops.post(loop, () -> stream.body().write(line));
             }
         });

@@ -101,8 +101,10 @@ public final class Routes {
         List<Route> usage = new UsageEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> schemas = new SchemaEndpoint(sessions, options.isReadOnly()).routes();
         ProcessEndpoint processes = new ProcessEndpoint(sessions, loop, options.isReadOnly());
-        List<Route> consumers = processes.reportingRefusals(new ConsumerEndpoint(sessions, processes, readers, options.isReadOnly()).routes());
-        List<Route> watches = processes.reportingRefusals(new NamedWatchEndpoint(sessions, processes, options.isReadOnly()).routes());
+        List<Route> consumers = processes.reportingRefusals(
+                new ConsumerEndpoint(sessions, processes, readers, options.isReadOnly()).routes());
+        List<Route> watches =
+                processes.reportingRefusals(new NamedWatchEndpoint(sessions, processes, options.isReadOnly()).routes());
         List<Route> cursors = CursorRoutes.of(records, keyList, keys);
         List<Route> others = List.of(
                 Route.write(

@@ -2877,7 +2877,7 @@ components:
                   states.
               description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
               processes: { type: integer, description: The processes that have handled it; 0 in each other state. }
-              ended: { type: boolean, description: "Present if all processes have ended without a result, so its state is removed." }
+              ended: { type: boolean, description: Present if it is removed because all processes have ended. }
               cut_short: { type: boolean, description: Present if the node has stopped during the wait. Wait again. }
               reply: { type: string, description: Only for a client that may read the topic. }
             additionalProperties: true

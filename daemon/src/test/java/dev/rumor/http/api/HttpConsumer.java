@@ -90,7 +90,9 @@ final class HttpConsumer implements AutoCloseable {
                 return answer;
             }
             assertThat(answer.propertyNames()).containsAnyOf("current_until", "no_lease");
-            assertThat(System.nanoTime() - end).as("the last answer is %s", answer).isNegative();
+            assertThat(System.nanoTime() - end)
+                    .as("the last answer is %s", answer)
+                    .isNegative();
         }
     }
 

@@ -342,7 +342,8 @@ class OpenApiIT {
             api.check("POST", "/v1/consumers/{name}/records", consumer.response(), lines);
             api.check("POST", "/v1/watches/{name}/keys", consumer.response(), lines);
         }
-        assertThat(send(node, "DELETE", "/v1/processes/{id}", "/v1/processes/" + process, "").statusCode())
+        assertThat(send(node, "DELETE", "/v1/processes/{id}", "/v1/processes/" + process, "")
+                        .statusCode())
                 .isEqualTo(200);
     }
 

@@ -56,7 +56,8 @@ class RefusedProcessesIT {
         String ca = Files.writeString(file("ca"), authority.markedPem()).toString();
         String access = Files.writeString(file("access"), "web write news").toString();
         var settings = Map.of("tls-cert", pem, "tls-key", pem, "tls-ca", ca, "access-file", access);
-        NodeApi node = AssembledNode.of(nodes.start("n1", settings).ready().join()).api();
+        NodeApi node =
+                AssembledNode.of(nodes.start("n1", settings).ready().join()).api();
         var observed = (NodeApi) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {NodeApi.class}, (_, method, arguments) -> {
                     if (method.getName().equals("processRefused")) {

@@ -84,8 +84,8 @@ record ConsumerNames(OutputNames output, Path directory, Host host, Host other) 
 
     private void useLease() {
         String route = "POST /v1/consumers/NAME/records";
-        HttpResponse<Stream<String>> response =
-                host.send("POST", "/v1/consumers/rows/records?topics=rows&temporary&time=0", "", BodyHandlers.ofLines());
+        HttpResponse<Stream<String>> response = host.send(
+                "POST", "/v1/consumers/rows/records?topics=rows&temporary&time=0", "", BodyHandlers.ofLines());
         String process = response.headers().firstValue("Rumor-Process").orElseThrow();
         try (Stream<String> body = response.body()) {
             Iterator<String> lines = body.filter(line -> !line.isEmpty()).iterator();
@@ -100,7 +100,8 @@ record ConsumerNames(OutputNames output, Path directory, Host host, Host other) 
                     "DELETE /v1/processes/ID",
                     host.send("DELETE", "/v1/processes/" + process, "", BodyHandlers.ofString()));
         }
-        await("the end of the consumer").until(() -> !host.get("/v1/consumers").body().contains("rows"));
+        await("the end of the consumer")
+                .until(() -> !host.get("/v1/consumers").body().contains("rows"));
     }
 
     private static JsonNode answerWith(String field, Iterator<String> lines, Runnable ask) {

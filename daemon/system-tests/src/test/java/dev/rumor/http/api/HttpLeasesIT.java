@@ -83,7 +83,8 @@ class HttpLeasesIT {
     }
 
     private void giveWord(HttpConsumer stream) {
-        HttpResponse<String> response = http.send(node, "DELETE", "/v1/processes/" + stream.header("Rumor-Process"), "");
+        HttpResponse<String> response =
+                http.send(node, "DELETE", "/v1/processes/" + stream.header("Rumor-Process"), "");
         assertThat(response.body()).isEqualTo("{}\n");
     }
 
