@@ -3,15 +3,13 @@
 import threading
 import time
 from collections.abc import Callable
-from http.client import HTTPResponse
 from itertools import takewhile
 
+from ._lease import now
 from ._results import RumorError
 
 MAX_IDS = 1000
-SIGN_OF_LIFE_SECONDS = 4
-# The daemon forgets a process after 30 s of silence.
-MAX_SILENCE_SECONDS = 20
+SIGN_OF_LIFE_SECONDS = 2
 
 # The parameters "outcome" and "reason", or None for "handled".
 Failure = tuple[str, str] | None
@@ -22,18 +20,22 @@ class Acks:
 
     def __init__(
         self,
-        send: Callable[[str, Failure], HTTPResponse],
-        interrupt: Callable[[], None],
+        send: Callable[[str, Failure, int | None], None],
         on_sent: Callable[[], None],
+        on_unheard: Callable[[RumorError], None],
+        on_end: Callable[[], None],
         only_newest: bool,
     ) -> None:
         self.error: RumorError | None = None
         self.is_callback_running = False
         # An entry stays until the daemon has accepted it. The daemon pauses at 65,536 unacknowledged records.
         self.queue: list[tuple[str, Failure]] = []
-        self._send, self._interrupt, self._on_sent, self._only_newest = send, interrupt, on_sent, only_newest
-        self._heard, self._is_cut_off = 0.0, False
-        self._wake, self._ending = threading.Event(), threading.Event()
+        # Ends the pause before a callback is repeated.
+        self.is_over = threading.Event()
+        self._send, self._on_sent, self._on_unheard, self._on_end = send, on_sent, on_unheard, on_end
+        self._only_newest = only_newest
+        self._next_sign = time.monotonic() + SIGN_OF_LIFE_SECONDS
+        self._wake, self._is_ending = threading.Event(), False
         self.thread = threading.Thread(target=self._run, name="rumor-acks", daemon=True)
 
     def add(self, ack: str, failure: Failure = None) -> None:
@@ -41,43 +43,46 @@ class Acks:
         if not self._wake.is_set():
             self._wake.set()
 
-    def accepted(self, sent: float, response: HTTPResponse) -> None:
-        """Counts from the start of the request, because this process can have been stopped before the response."""
-        self._is_cut_off = "Rumor-Out-Of-Contact" in response.headers
-        self._heard = sent
-
-    def problem(self) -> RumorError | None:
-        if self.error:
-            return self.error
-        if time.monotonic() - self._heard > MAX_SILENCE_SECONDS:
-            return RumorError(f"the daemon has accepted no sign of life for {MAX_SILENCE_SECONDS} s", "unreachable")
-        return RumorError("the daemon is out of contact with its cluster", "unreachable") if self._is_cut_off else None
-
     def end(self) -> None:
-        """The thread sends the remaining acknowledgements, and then interrupts the connection."""
-        self._ending.set()
+        """The thread waits for a running callback, sends the remaining acknowledgements, and calls `on_end`."""
+        self._is_ending = True
+        self.is_over.set()
         self._wake.set()
 
     def _run(self) -> None:
-        try:
-            is_last = False
-            while not is_last:
-                if not self._wake.wait(SIGN_OF_LIFE_SECONDS):
-                    self.accepted(time.monotonic(), self._send("", None))
-                self._wake.clear()
-                is_last = self._ending.is_set() and not self.is_callback_running
-                while self.queue:
+        is_last = has_failed = False
+        while not is_last:
+            self._wake.wait(self._next_sign - time.monotonic())
+            self._wake.clear()
+            is_last = self._is_ending and not self.is_callback_running
+            try:
+                while self.queue and not has_failed:
                     self._send_batch()
+                # Also after an error, because a callback can delay the next connection for any time.
+                if not is_last and time.monotonic() >= self._next_sign:
+                    self._request("", None)
                 self._on_sent()
-        except RumorError as error:
-            self.error = error
-        self._ending.wait()
-        self._interrupt()
+            except RumorError as error:
+                if has_failed:
+                    self._on_unheard(error)
+                self.error, has_failed = self.error or error, True
+                self.is_over.set()
+        self._on_end()
 
     def _send_batch(self) -> None:
         if self._only_newest:
             del self.queue[:-1]
         failure = self.queue[0][1]
-        batch = list(takewhile(lambda each: each[1] == failure, self.queue[: 1 if self._only_newest else MAX_IDS]))
-        self.accepted(time.monotonic(), self._send(" ".join(ack for ack, _ in batch), failure))
+        is_single = self._only_newest or (failure and failure[0] == "retrying")
+        batch = list(takewhile(lambda each: each[1] == failure, self.queue[: 1 if is_single else MAX_IDS]))
+        self._request(" ".join(ack for ack, _ in batch), failure)
         del self.queue[: len(batch)]
+
+    def _request(self, body: str, failure: Failure) -> None:
+        """A request for a lease replaces the one that waits. So only one in each interval has the time."""
+        is_due = time.monotonic() >= self._next_sign
+        try:
+            self._send(body, failure, now() if is_due else None)
+        finally:
+            if is_due:
+                self._next_sign = time.monotonic() + SIGN_OF_LIFE_SECONDS

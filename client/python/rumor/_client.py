@@ -6,9 +6,10 @@ from collections.abc import Callable, Iterable
 from typing import Any, Literal, overload
 
 from ._consumer import Consumer
-from ._http import Http, target
+from ._http import GRACE_SECONDS, Http, target
 from ._results import Json, Result, RumorError, WaitError, content, handled, not_text, stored
 from ._settings import Settings
+from ._sockets import Limit
 from ._stream import close_streams
 from ._token import File
 from ._watch import OnChange, Watch
@@ -34,7 +35,10 @@ class Rumor:
         self._http = Http(Settings(url, token_file, ca_file), _checked("timeout", timeout))
 
     def broadcast(self, topic: str, payload: Data, *, wait: Wait = None, within: float | None = None) -> Result:
-        """Raises WaitError if `wait` is not reached `within` this time, by default 5 s."""
+        """Raises WaitError if `wait` is not reached `within` this time, by default 5 s.
+
+        Even if the daemon hangs, the call ends at most a second later.
+        """
         return self._write("POST", "/v1/broadcast", _bytes(payload), wait, within, topic=topic)
 
     def broadcast_many(
@@ -95,7 +99,8 @@ class Rumor:
     ) -> Consumer:
         """Calls `callback` in a thread with each payload, or with `records` with each Record, at least once.
 
-        `on_gap` stands for records that this process has missed. Returns when the daemon counts this process.
+        `on_gap` stands for records that this process has missed, or for which `callback` has raised. A durable
+        consumer repeats such a callback instead. Returns when the daemon counts this process.
         """
         consumer = Consumer(self._http, None, topics, callback, on_gap, name, durable, binary, records)
         consumer._start()
@@ -134,23 +139,23 @@ class Rumor:
     def _write(
         self, method: str, path: str, body: bytes | None, wait: Wait, within: float | None, **more: str
     ) -> Result:
-        url = target(path, wait=wait, within=None if within is None else _duration(within), **more)
-        answer = self._json(method, url, body, 0 if wait is None else within or 5)
+        limit = None if wait is None and within is None else _deadline(5 if within is None else within)
+        answer = self._json(method, target(path, wait=wait, **more), body, limit, waits=limit is not None)
         return handled(answer) if wait == "handled" else stored(answer)
 
     def _write_key(self, method: str, key: str, value: bytes | None, wait: Wait, within: float | None) -> Result:
         if wait != "handled":
             return self._write(method, "/v1/keys/" + key, value, wait, within)
-        within = 60 if within is None else _checked("within", within)
-        id = self._write(method, "/v1/keys/" + key, value, None, None).id
+        limit = _deadline(60 if within is None else within)
+        id = stored(self._json(method, target("/v1/keys/" + key), value, limit, waits=False)).id
         try:
-            answer = self._json("GET", target("/v1/handling/" + id, within=_duration(within)), None, within)
+            answer = self._json("GET", target("/v1/handling/" + id), None, limit, waits=True)
         except RumorError as error:
             raise WaitError(f"{id} is stored, but its wait has failed: {error}", id) from error
         return handled(answer)
 
-    def _json(self, method: str, url: str, body: bytes | None, wait: float) -> Json:
-        _, data = self._http.if_open().request(method, url, body, wait)
+    def _json(self, method: str, url: str, body: bytes | None, limit: Limit | None, waits: bool) -> Json:
+        _, data = self._http.if_open().request(method, url, body, limit, waits)
         try:
             answer: Json = json.loads(data)
             answer["id"]
@@ -171,5 +176,5 @@ def _checked(name: str, seconds: float) -> float:
     return seconds
 
 
-def _duration(within: float) -> str:
-    return f"{round(_checked('within', within) * 1000)}ms"
+def _deadline(within: float) -> Limit:
+    return Limit.total(_checked("within", within) + GRACE_SECONDS)

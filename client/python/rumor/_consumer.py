@@ -1,16 +1,22 @@
 """Passes records to a callback, and acknowledges each one after the callback has returned."""
 
 import asyncio
+from collections import deque
 from collections.abc import Callable, Iterable
 from http.client import HTTPResponse
 from typing import Any, Generic, TypeVar
 
-from ._acks import Acks, Failure
-from ._http import Connection, Http, target
-from ._results import Json, RumorError, content
+from ._acks import Acks
+from ._http import Connection, Http
+from ._results import Json, RumorError, content, printable
+from ._sockets import Limit
 from ._stream import Stream, describe, log
 
 Payload = TypeVar("Payload", str, bytes)
+
+# Before a failed callback is repeated. Each further pause is twice as long.
+FIRST_PAUSE_SECONDS = 1.0
+MAX_PAUSE_SECONDS = 60.0
 
 
 class Record(Generic[Payload]):
@@ -47,55 +53,65 @@ class Consumer(Stream):
             raise ValueError("a consumer needs a topic; '*' matches all")
         self._path, self._temporary = f"/v1/consumers/{name}", None if durable else "true"
         self._callback, self._on_gap, self._binary, self._records = callback, on_gap, binary, records
-        self._owes_gap, self._daemon_says_current = False, False
+        self._daemon_says_current, self._pause = False, 0.0
 
-    def _open(self, connection: Connection, timeout: float) -> HTTPResponse:
-        self._owes_gap, self._daemon_says_current = self._owes_gap and bool(self._process), False
-        path = self._path + "/records"
-        url = target(path, topics=self._topics, temporary=self._temporary, process=self._process, current="true")
-        return connection.send("POST", url, b"", timeout)
+    def _open(self, connection: Connection, limit: Limit) -> HTTPResponse:
+        self._daemon_says_current = False
+        topics, temporary = self._topics, self._temporary
+        return self._begin(connection, "/records", limit, topics=topics, temporary=temporary, current="true")
 
-    def _acknowledge(self, body: str, failure: Failure) -> HTTPResponse:
-        outcome, reason = failure or (None, None)
-        url = target(self._path + "/ack", process=self._process, outcome=outcome, reason=reason)
-        return self._http.request("POST", url, body.encode())[0]
-
-    async def _handle(self, lines: list[Json], acks: Acks) -> None:
-        for line in lines:
-            if self._closed.is_set() or acks.error or "error" in line:
-                return
-            if "gap" in line or self._has_inherited_data:
-                await self._pass_gap(line["ack"] if "gap" in line else None, acks)
-            if "current" in line:
-                self._daemon_says_current = True
-            if not self._is_current and self._daemon_says_current and not self._owes_gap:
-                self._is_current, self._error = True, None
-                self._changed.set()
-            if "topic" in line:
-                try:
+    async def _handle(self, lines: deque[Json], acks: Acks) -> float:
+        while lines and not self._closed.is_set() and not acks.error:
+            line = lines[0]
+            try:
+                if "gap" in line or self._owes_gap:
+                    self._is_current, self._owes_gap = False, True
+                    await self._finish(self._on_gap())
+                    self._owes_gap = False
+                if "topic" in line:
                     payload: Any = content(line, "payload", self._binary)
                     result = self._callback(Record(line["id"], line["topic"], payload) if self._records else payload)
                     if result is not None:
                         await self._finish(result)
-                except (Exception, SystemExit) as error:
-                    log.exception("%s has failed to handle %s", self._label, line["id"])
-                    acks.add(line["ack"], ("failed", describe(error)))
-                else:
-                    acks.add(line["ack"])
+            except BaseException as error:
+                pause = self._fail(lines, error, acks)
+                self._pass_on_interrupt(error)
+                return pause
+            self._complete(lines.popleft(), acks)
+        return 0
 
-    async def _pass_gap(self, ack: str | None, acks: Acks) -> None:
-        """If on_gap fails, the gap remains, so the next connection calls it again."""
-        self._is_current, self._owes_gap = False, self._owes_gap or bool(ack)
-        try:
-            await self._finish(self._on_gap())
-        except (Exception, SystemExit) as error:
-            if ack:
-                acks.add(ack, ("retrying", describe(error)))
-            raise RumorError(f"on_gap has failed: {describe(error)}", "failed") from error
-        self._has_inherited_data = False
-        if ack:
-            self._owes_gap = False
-            acks.add(ack)
+    def _complete(self, line: Json, acks: Acks) -> None:
+        self._pause = 0
+        if "current" in line:
+            self._daemon_says_current = True
+        if not self._is_current and self._daemon_says_current:
+            self._is_ready, self._is_current, self._error = True, True, None
+            self._changed.set()
+        if "ack" in line:
+            acks.add(line["ack"])
+        else:
+            self._note_lease(line)
+
+    def _fail(self, lines: deque[Json], cause: BaseException, acks: Acks) -> float:
+        """Prepares the next call, and returns the pause before it."""
+        self._is_current = False
+        line, reason = lines[0], describe(cause)
+        if self._owes_gap:
+            self._report(RumorError(f"on_gap has failed: {reason}", "failed"), cause)
+            if "gap" in line:
+                acks.add(line["ack"], ("retrying", reason))
+        else:
+            self._error = RumorError(f"the callback has failed: {reason}", "failed")
+            log.error("%s has failed to handle %s", self._label, printable(line["id"]), exc_info=cause)
+            acks.add(line["ack"], ("failed" if self._temporary else "retrying", reason))
+            if self._temporary:
+                self._owes_gap, lines[0] = True, {}
+                return 0
+            # The line "current" can be behind this record, which must not prevent the start.
+            self._is_ready = True
+            self._changed.set()
+        self._pause = min(MAX_PAUSE_SECONDS, 2 * self._pause) or FIRST_PAUSE_SECONDS
+        return self._pause
 
     def _check_end(self, line: Json) -> None:
         if "error" in line:

@@ -8,13 +8,15 @@ import ssl
 import threading
 import time
 import weakref
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
+from functools import partial
 from http.client import HTTPConnection, HTTPException, HTTPResponse
 from urllib.parse import quote, urlencode
 
 from ._results import RumorError
 from ._settings import Address, Settings
+from ._sockets import Limit, connect
 from ._token import Token, read_token
 
 # The oldest daemon that this client can use. Each request states it, so an older daemon refuses before it acts.
@@ -24,6 +26,8 @@ MAX_IDLE_SECONDS = 10
 MAX_IDLE_CONNECTIONS = 64
 # A TLS handshake costs as much as 20 requests.
 MAX_HANDSHAKES = 2
+# A call ends less than a second after `within`. In this time, the daemon's report of a failed wait can arrive.
+GRACE_SECONDS = 0.9
 
 _connections: "weakref.WeakSet[Connection]" = weakref.WeakSet()
 _inherited: "list[Connection]" = []
@@ -43,23 +47,28 @@ class Unproved(Exception):
 
 
 class Connection:
-    def __init__(self, address: Address, timeout: float) -> None:
+    def __init__(self, address: Address, limit: Limit) -> None:
         self.address = address
         self.token: Token | None = None
         self.idle_since = 0.0
         # The daemon knows only some of its names, but accepts each name without a dot.
         self._host: dict[str, str] = {}
         self._response: HTTPResponse | None = None
-        self.socket = socket.create_connection((address.host, address.port), timeout)
+        self._limited = connect(address.host, address.port, limit)
         _connections.add(self)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, True)
         self._http = HTTPConnection(address.host, address.port)
-        self._http.sock, self._http.auto_open = self.socket, False
+        self._http.sock, self._http.auto_open = self._limited, False
+
+    @property
+    def socket(self) -> socket.socket:
+        return self._limited.raw
 
     def encrypt(self, tls: ssl.SSLContext, name: str | None) -> ssl.SSLSocket:
         # A fork during the handshake must find the socket.
         secure = tls.wrap_socket(self.socket, server_hostname=name, do_handshake_on_connect=False)
-        self.socket = self._http.sock = secure
+        self._limited.raw = secure
+        self._limited.next_step()
         secure.do_handshake()
         return secure
 
@@ -73,12 +82,12 @@ class Connection:
             raise Unproved(f"its certificate is not for a node of cluster '{token.trust.cluster}'")
         self.token, self._host = token, {"Host": "rumor"}
 
-    def send(self, method: str, target: str, body: bytes | None, timeout: float, accept: str = "*/*") -> HTTPResponse:
+    def send(self, method: str, target: str, body: bytes | None, limit: Limit, accept: str = "*/*") -> HTTPResponse:
         """Returns the response before its body is read. Raises the error of the daemon."""
         headers = {"Accept": accept, "User-Agent": "rumor-python"} | self._host
         if self.token:
             headers["Authorization"] = "Bearer " + self.token.bearer
-        self.socket.settimeout(timeout)
+        self._limited.limit = limit
         with suppress(BrokenPipeError, ConnectionResetError):  # the daemon can refuse a large body before its end
             self._http.request(method, self.address.path + target, body, headers)
         response = self._response = self._http.getresponse()
@@ -144,14 +153,20 @@ class Http:
         self.is_closed = False
         self._idle: list[Connection] = []
         self._handshakes: dict[int, threading.Semaphore] = {}
+        # The last daemon that was verified, and a way to verify it again that needs no file.
+        self._verified: tuple[Address, Callable[[Connection], object]] | None = None
 
     def request(
-        self, method: str, target: str, body: bytes | None = None, wait: float = 0
+        self, method: str, target: str, body: bytes | None = None, limit: Limit | None = None, waits: bool = False
     ) -> tuple[HTTPResponse, bytes]:
-        connection = self._reuse() or self._acquire()
+        """With `waits`, the daemon gets the rest of the `limit` as the parameter "within"."""
+        limit = limit or Limit(self.timeout)
+        connection = self._reuse() or self._acquire(Limit(min(self.timeout, limit.step), limit.end))
+        if waits:
+            target += f"&within={max(1, round((limit.end - GRACE_SECONDS - time.monotonic()) * 1000))}ms"
         try:
-            with self.release_check(), connection.errors("unreachable" if method == "GET" else "outcome_unknown"):
-                response = connection.send(method, target, body, self.timeout + wait)
+            with self.release_check(limit), connection.errors("unreachable" if method == "GET" else "outcome_unknown"):
+                response = connection.send(method, target, body, limit)
                 data = response.read()
         except BaseException as error:
             # The read of an absent key is common, and leaves the connection intact.
@@ -160,12 +175,21 @@ class Http:
         self._release(connection, True)
         return response, data
 
-    def _acquire(self) -> Connection:
+    def call_without_credentials(self, target: str, limit: Limit) -> None:
+        """Reaches a daemon although the credentials are unreadable, or make the handshake fail. Ignores the answer."""
+        if self._verified:
+            address, verify = self._verified
+            with suppress(OSError, HTTPException, RumorError, Unproved), closing(Connection(address, limit)) as call:
+                verify(call)
+                call.token = None
+                call.send("POST", target, b"", limit)
+
+    def _acquire(self, limit: Limit) -> Connection:
         """Most threads of a burst wait here, and then find a connection that has become free."""
         handshakes = self._handshakes.setdefault(os.getpid(), threading.Semaphore(MAX_HANDSHAKES))
-        has_turn = handshakes.acquire(timeout=self.timeout)
+        has_turn = handshakes.acquire(timeout=max(0, min(limit.step, limit.end - time.monotonic())))
         try:
-            return self._reuse() or self.connect()
+            return (self._reuse() if time.monotonic() < limit.end else None) or self.connect(limit)
         finally:
             if has_turn:
                 handshakes.release()
@@ -178,21 +202,21 @@ class Http:
             connection.close()
 
     @contextmanager
-    def release_check(self) -> Iterator[None]:
+    def release_check(self, limit: Limit) -> Iterator[None]:
         try:
             yield
         except UnknownRelease as refusal:
-            version = self._version()
+            version = self._version(limit)
             if version and _numbers(version) >= _numbers(RELEASE):  # a proxy has removed the header
                 raise RumorError(str(refusal), refusal.code) from None
             runs = f"Rumor {version}" if version else f"a release of Rumor before {RELEASE}"
             message = f"the daemon runs {runs}, but this client needs {RELEASE} or newer; upgrade the daemon first"
             raise RumorError(message, "needs_upgrade") from None
 
-    def _version(self) -> str | None:
+    def _version(self, limit: Limit) -> str | None:
         try:
-            with closing(self.connect()) as connection:
-                return str(json.load(connection.send("GET", "/v1/status", None, self.timeout))["version"])
+            with closing(self.connect(limit)) as connection:
+                return str(json.load(connection.send("GET", "/v1/status", None, limit))["version"])
         except (RumorError, OSError, HTTPException, ValueError, LookupError, TypeError):
             return None
 
@@ -203,11 +227,11 @@ class Http:
             return connection
         return None
 
-    def connect(self) -> Connection:
+    def connect(self, limit: Limit) -> Connection:
         problems = []
         for address in self.settings.addresses:
             try:
-                return self._connect(address)
+                return self._connect(address, limit)
             except ConnectionRefusedError:
                 problems.append(f"{address.url} refuses the connection; is the daemon running, and has it --http?")
             except Unproved as error:
@@ -216,41 +240,37 @@ class Http:
                 problems.append(f"cannot connect to {address.url}: {error}")
         raise RumorError("; ".join(problems), "unreachable")
 
-    def _connect(self, address: Address) -> Connection:
+    def _connect(self, address: Address, limit: Limit) -> Connection:
         settings, problems = self.settings, []
         for token in settings.tokens_to_prove(address):
             try:
-                with self._open(address) as connection:
+                with _open(address, limit) as connection:
                     connection.prove(token)
                 settings.remember(token)
+                self._verified = address, partial(Connection.prove, token=token)
                 return connection
             except Unproved as error:
                 problems.append(str(error))
         if settings.needs_proof(address):
             raise Unproved(problems[0])
-        with self._open(address) as connection:
+        with _open(address, limit) as connection:
             if address.is_https:
+                tls = settings.tls()
                 try:
-                    connection.encrypt(settings.tls(), address.host)
+                    connection.encrypt(tls, address.host)
                 except ssl.SSLCertVerificationError as error:
                     problem = (
                         f"its certificate is not trusted for this host: {error.verify_message}; check RUMOR_TLS_CA"
                     )
                     raise Unproved("; ".join([*problems[:1], problem])) from error
+                anonymous = settings.tls(with_certificate=False) if settings.has_certificate else tls
+                self._verified = address, partial(Connection.encrypt, tls=anonymous, name=address.host)
             elif refusal := settings.refusal_of_plain(connection.socket):
                 raise Unproved("; ".join([*problems[:1], refusal]))
+            else:
+                self._verified = address, lambda _: None
             connection.token = read_token(settings.token_file) if settings.token_file else None
         return connection
-
-    @contextmanager
-    def _open(self, address: Address) -> Iterator[Connection]:
-        """Closes the connection only after an error."""
-        connection = Connection(address, self.timeout)
-        try:
-            yield connection
-        except BaseException:
-            connection.close()
-            raise
 
     def if_open(self) -> "Http":
         """Only the last acknowledgements may follow `close`."""
@@ -262,6 +282,17 @@ class Http:
         self.is_closed = True
         while connection := self._reuse():
             connection.close()
+
+
+@contextmanager
+def _open(address: Address, limit: Limit) -> Iterator[Connection]:
+    """Closes the connection only after an error."""
+    connection = Connection(address, limit)
+    try:
+        yield connection
+    except BaseException:
+        connection.close()
+        raise
 
 
 def _numbers(version: str) -> list[int]:

@@ -1,17 +1,27 @@
 """The results of requests, and their errors."""
 
+import re
 from base64 import b64decode
 from dataclasses import dataclass
 from typing import Any
 
 Json = dict[str, Any]
 
+# Control characters, separators of lines and paragraphs, and the characters that change the direction of text.
+_CONTROLS = re.compile(r"[\x00-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
+_ESCAPES = {"\n": r"\n", "\r": r"\r", "\t": r"\t"}
+
+
+def printable(text: str) -> str:
+    """Text from another host must neither control a terminal nor forge a line of a log."""
+    return _CONTROLS.sub(lambda found: _ESCAPES.get(found[0]) or f"\\u{ord(found[0]):04x}", text)
+
 
 class RumorError(Exception):
     """A failed request. `code` is that of the daemon, such as "denied", "unreachable" or "outcome_unknown"."""
 
     def __init__(self, message: str, code: str) -> None:
-        super().__init__(message, code)
+        super().__init__(printable(str(message)), code)
         self.code = code
 
     def __str__(self) -> str:
@@ -23,7 +33,7 @@ class WaitError(RumorError):
 
     def __init__(self, message: str, id: str, hosts: tuple[str, ...] = ()) -> None:
         super().__init__(message, "not_reached")
-        self.args = (message, id, hosts)  # pickle passes these to the constructor
+        self.args = (str(self), id, hosts)  # pickle passes these to the constructor
         self.id = id
         self.hosts = hosts
 

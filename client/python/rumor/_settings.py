@@ -30,6 +30,7 @@ class Settings:
         if any(files) and (self.token_file or not all(files)):
             raise ValueError("set either RUMOR_TOKEN_FILE, or all of RUMOR_CLIENT_CERT, _KEY and _CA")
         self._certificate, self._key, authority = files or ("", "", "")
+        self.has_certificate = bool(self._certificate)
         self._ca_file = ca_file or authority or variable("RUMOR_TLS_CA")
         self._has_credentials = bool(self.token_file or self._certificate)
         self._has_url = bool(url)
@@ -84,11 +85,11 @@ class Settings:
         sign = sign_of_security(ports, self._guesses_port) if is_this_host else None
         return reason.format(sign[0], f"create the file {sign[1]}") if sign else None
 
-    def tls(self) -> ssl.SSLContext:
+    def tls(self, with_certificate: bool = True) -> ssl.SSLContext:
         """Reads the files again, because they can be rotated."""
         try:
             context = ssl.create_default_context(cafile=self._ca_file or None)
-            if self._certificate:
+            if self._certificate and with_certificate:
                 context.load_cert_chain(self._certificate, self._key)
         except OSError as error:
             files = ", ".join(str(each) for each in (self._ca_file, self._certificate, self._key) if each)

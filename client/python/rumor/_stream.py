@@ -11,23 +11,30 @@ import random
 import threading
 import time
 from abc import ABC, abstractmethod
+from collections import deque
 from collections.abc import Iterator
 from contextlib import closing, suppress
 from http.client import HTTPResponse
 
-from ._acks import Acks, Failure
-from ._http import Connection, Http, close_inherited_sockets
+from ._acks import SIGN_OF_LIFE_SECONDS, Acks, Failure
+from ._http import Connection, Http, close_inherited_sockets, target
+from ._lease import Lease, now
 from ._results import Json, RumorError
+from ._sockets import Limit
 
 log = logging.getLogger("rumor")
 # An idle stream has an empty line every 2 s.
 MIN_READ_SECONDS = 10
+# A program starts without a lease, and ends without the daemon's answer, after this time.
+BRIEF_SECONDS = 1
 
 _running: "dict[int, Stream]" = {}
 
 
 class Stream(ABC):
     _only_newest_ack = False
+    # Of the consumer or of the watch with a name.
+    _path: str
 
     def __init__(self, http: Http, label: str, loop: asyncio.AbstractEventLoop | None, is_durable: bool) -> None:
         if http.settings.names_several:
@@ -43,37 +50,45 @@ class Stream(ABC):
         # The daemon takes a closed connection for the end of the process. So it stays open until it has a successor.
         self._accepted: Connection | None = None
         self._error: RumorError | None = None
-        self._is_current = False
-        self._has_inherited_data = is_child
+        self._lease = Lease()
+        self._is_lapse_logged = False
+        self._next_anonymous_call = 0.0
+        # Whether the start can return, and whether the data of the program is as new as the lines that were read.
+        self._is_ready = self._is_current = False
+        self._owes_gap = is_child
         self._closed = threading.Event()
         # Wakes the thread that waits for the start.
         self._changed = threading.Event()
         self._thread = threading.Thread(target=self._run, name="rumor-stream", daemon=True)
 
     @abstractmethod
-    def _open(self, connection: Connection, timeout: float) -> HTTPResponse: ...
+    def _open(self, connection: Connection, limit: Limit) -> HTTPResponse: ...
 
     @abstractmethod
-    def _acknowledge(self, body: str, failure: Failure) -> HTTPResponse: ...
+    async def _handle(self, lines: deque[Json], acks: Acks) -> float:
+        """Removes the lines that are done. After a failed callback, it returns the pause before the next call.
 
-    @abstractmethod
-    async def _handle(self, lines: list[Json], acks: Acks) -> None:
-        """Serves both threads and asyncio: without an event loop, it never suspends."""
+        Serves both threads and asyncio: without an event loop, it never suspends. It must not outlast a failure,
+        because that can be the cancellation with which the event loop ends.
+        """
 
     @abstractmethod
     def _check_end(self, line: Json) -> None: ...
 
     @property
     def connected(self) -> bool:
-        """False while this process may miss changes. Do not trust a cache then."""
+        """True only while no wait can have succeeded without this process. Do not trust a cache otherwise."""
         acks = self._acks
-        return acks is not None and not acks.problem() and self._is_current and not self._closed.is_set()
+        is_open = acks is not None and not acks.error and not self._closed.is_set()
+        return is_open and self._is_current and now() < self._lease.until
 
     @property
     def error(self) -> RumorError | None:
         """The reason why it is not connected, or why a watch has refused the newest values."""
         acks = self._acks
-        return (acks.problem() if acks else None) or self._error
+        if not acks or self._closed.is_set():
+            return self._error
+        return acks.error or self._error or self._lease.problem()
 
     def close(self) -> None:
         """Waits for a running callback and its acknowledgement, unless the caller would block that callback."""
@@ -81,8 +96,11 @@ class Stream(ABC):
         with suppress(RuntimeError):
             if asyncio.get_running_loop() is self._loop:
                 return
-        if self._acks and threading.current_thread() is not self._thread:
-            self._thread.join(self._http.timeout)
+        self._join(self._http.timeout if self._acks else BRIEF_SECONDS)
+
+    def _join(self, seconds: float) -> None:
+        if self._thread.is_alive() and threading.current_thread() is not self._thread:
+            self._thread.join(seconds)
 
     def _stop(self) -> None:
         self._closed.set()
@@ -99,21 +117,28 @@ class Stream(ABC):
                 raise RumorError(f"cannot start {self._label}: {error}", error.code) from error
         except BaseException:
             self._stop()
+            self._join(BRIEF_SECONDS)
             raise
 
     def _await_current(self, deadline: float) -> bool:
-        while not ((acks := self._acks) and self._is_current and not (self._only_newest_ack and acks.queue)):
+        while not ((acks := self._acks) and self._is_ready and not (self._only_newest_ack and acks.queue)):
             is_refused = (error := self._error) and error.code in ("invalid", "needs_upgrade")
             if is_refused or self._closed.is_set() or not self._changed.wait(deadline - time.monotonic()):
                 return False
+            self._changed.clear()
+        deadline = time.monotonic() + BRIEF_SECONDS
+        while not (self._lease.is_answered or self._closed.is_set()):
+            if not self._changed.wait(deadline - time.monotonic()):
+                break
             self._changed.clear()
         return True
 
     def _run(self) -> None:
         pause = 0.0
         while not self._closed.wait(pause * random.uniform(0.5, 1)):
+            accepted = self._accepted
             try:
-                connection = self._http.connect()
+                connection = self._http.connect(Limit(self._http.timeout))
                 try:
                     self._follow(connection)
                 finally:
@@ -121,11 +146,29 @@ class Stream(ABC):
                         connection.close()
             except BaseException as cause:
                 pause = min(1, 2 * pause) if pause and not self._is_current else 0.1
-                self._is_current = False
+                self._is_ready = self._is_current = False
                 if not self._closed.is_set():
-                    self._report(cause if isinstance(cause, RumorError) else RumorError(repr(cause), "unreachable"))
+                    self._report(error := _as_error(cause))
+                    if self._accepted is accepted:
+                        self._stay_counted(error)
+        self._end_process()
         self._keep(None)
         _running.pop(id(self), None)
+
+    def _stay_counted(self, error: RumorError) -> None:
+        """The daemon counts a process that it refuses, but only if a request with its id arrives."""
+        may_be_unheard = error.code in ("denied", "unreachable", "outcome_unknown")
+        if may_be_unheard and self._process and time.monotonic() >= self._next_anonymous_call:
+            self._next_anonymous_call = time.monotonic() + SIGN_OF_LIFE_SECONDS
+            url = target(self._path + "/ack", process=self._process)
+            self._http.call_without_credentials(url, Limit.total(MIN_READ_SECONDS / 2))
+
+    def _end_process(self) -> None:
+        """Otherwise, waits would count this process until its lease has expired. `connected` is false by now."""
+        process, self._process = self._process, None
+        if process:
+            with suppress(RumorError):
+                self._http.request("DELETE", target("/v1/processes/" + process), None, Limit.total(BRIEF_SECONDS))
 
     def _keep(self, connection: Connection | None) -> None:
         if self._accepted:
@@ -139,25 +182,24 @@ class Stream(ABC):
         self._changed.set()
 
     def _follow(self, connection: Connection) -> None:
-        sent = time.monotonic()
+        def on_end() -> None:
+            if self._closed.is_set():
+                self._end_process()
+                connection.interrupt()
+
+        self._lease, limit = Lease(), Limit(max(self._http.timeout, MIN_READ_SECONDS))
         with connection.errors("unreachable"):
-            with self._http.release_check():
-                response = self._open(connection, max(self._http.timeout, MIN_READ_SECONDS))
+            with self._http.release_check(limit):
+                response = self._open(connection, limit)
             self._process = response.getheader("Rumor-Process")
             self._keep(connection)
-            acks = Acks(
-                self._acknowledge,
-                lambda: connection.interrupt() if self._closed.is_set() else None,
-                self._changed.set,
-                self._only_newest_ack,
-            )
-            acks.accepted(sent, response)
+            acks = Acks(self._acknowledge, self._changed.set, self._stay_counted, on_end, self._only_newest_ack)
             acks.thread.start()
             self._acks = acks
             try:
                 self._read(_batches(response), acks)
             except BaseException as cause:
-                acks.error = cause if isinstance(cause, RumorError) else RumorError(repr(cause), "unreachable")
+                acks.error = _as_error(cause)
                 raise
             finally:
                 acks.is_callback_running = False
@@ -165,13 +207,33 @@ class Stream(ABC):
                 acks.thread.join()
                 self._acks = None
 
+    def _begin(self, connection: Connection, path: str, limit: Limit, **parameters: object) -> HTTPResponse:
+        url = target(self._path + path, **parameters, process=self._process, time=now(), pid=os.getpid())
+        return connection.send("POST", url, b"", limit)
+
+    def _acknowledge(self, body: str, failure: Failure, sent: int | None) -> None:
+        outcome, reason = failure or (None, None)
+        url = target(self._path + "/ack", process=self._process, outcome=outcome, reason=reason, time=sent)
+        self._http.request("POST", url, body.encode())
+
+    def _note_lease(self, line: Json) -> None:
+        """Call it in the order of the lines, because a lease covers the lines before it."""
+        if "current_until" in line or "no_lease" in line:
+            self._lease.note(line)
+            problem = self._lease.problem()
+            if problem and not self._is_lapse_logged:
+                log.warning("%s: %s", self._label, problem)
+            self._is_lapse_logged = problem is not None
+            self._changed.set()
+
     def _read(self, batches: Iterator[list[Json]], acks: Acks) -> None:
         drain_until = None
         for lines in batches:
-            if not acks.error:
-                acks.is_callback_running = True
-                self._dispatch(lines, acks)
-                acks.is_callback_running = False
+            acks.is_callback_running, rest = True, deque(lines)
+            while rest and not acks.error and not self._closed.is_set():
+                if pause := self._dispatch(rest, acks):
+                    acks.is_over.wait(pause)
+            acks.is_callback_running = False
             if lines:
                 self._check_end(lines[-1])
             # After a takeover, an acknowledgement can fail first, and only the last line forbids a new connection.
@@ -180,20 +242,27 @@ class Stream(ABC):
                 break
         raise acks.error or RumorError("the daemon has ended the stream", "unreachable")
 
-    def _dispatch(self, lines: list[Json], acks: Acks) -> None:
+    def _dispatch(self, lines: deque[Json], acks: Acks) -> float:
         with closing(self._handle(lines, acks)) as work:
             if not self._loop:
-                with suppress(StopIteration):
+                try:
                     work.send(None)
-                return
-            if not self._loop.is_closed():
+                except StopIteration as end:
+                    return float(end.value)
+            elif not self._loop.is_closed():
                 future = asyncio.run_coroutine_threadsafe(work, self._loop)
                 # A loop that has stopped can run again, unless the program is ending.
                 while self._loop.is_running() or not (self._loop.is_closed() or self._closed.is_set()):
                     if concurrent.futures.wait([future], timeout=0.5).done:
-                        future.result()
-                        return
+                        is_interrupted = future.cancelled() or isinstance(future.exception(), KeyboardInterrupt)
+                        return BRIEF_SECONDS if is_interrupted else future.result()
             self._stop()
+            return 0
+
+    def _pass_on_interrupt(self, error: BaseException) -> None:
+        """Ctrl-C can hit a callback on the event loop, and must still end the program."""
+        if self._loop and isinstance(error, KeyboardInterrupt):
+            raise error
 
     async def _finish(self, result: object) -> None:
         """Completes the call of a callback. An awaitable that nobody awaits must not count as a success."""
@@ -216,6 +285,10 @@ def _batches(response: HTTPResponse) -> Iterator[list[Json]]:
         *lines, rest = (rest + data).split(b"\n")
         texts = (line.removeprefix(b"data: ") for line in lines)
         yield json.loads(b"[%b]" % b",".join(each if each.startswith(b"{") else b"{}" for each in texts))
+
+
+def _as_error(cause: BaseException) -> RumorError:
+    return cause if isinstance(cause, RumorError) else RumorError(repr(cause), "unreachable")
 
 
 def describe(error: BaseException) -> str:

@@ -1,6 +1,7 @@
 """Keeps the values of a prefix in memory."""
 
 import asyncio
+from collections import deque
 from collections.abc import Callable, ItemsView, Iterator, Mapping, ValuesView
 from http.client import HTTPResponse
 from types import MappingProxyType
@@ -8,11 +9,16 @@ from typing import Any, TypeVar
 
 from ._acks import Acks, Failure
 from ._http import Connection, Http, target
+from ._lease import now
 from ._results import Json, RumorError, content
+from ._sockets import Limit
 from ._stream import Stream, describe
 
 Value = TypeVar("Value")
 OnChange = Callable[[Mapping[str, Value]], object] | None
+
+# A watch without a name gets no lease. It is connected for this time after a request that the daemon has answered.
+MAX_SILENCE_SECONDS = 20
 
 
 class Watch(Stream, Mapping[str, Value]):
@@ -36,6 +42,7 @@ class Watch(Stream, Mapping[str, Value]):
         if on_change is not None:
             self._check_callback("on_change", on_change)
         self._prefix, self._name, self._on_change, self._binary = prefix, name, on_change, binary
+        self._path = f"/v1/watches/{name}"
         self._values: Mapping[str, Value] = {}
         self._has_values = False
         self._pending: dict[str, Json] = {}
@@ -58,24 +65,32 @@ class Watch(Stream, Mapping[str, Value]):
     def values(self) -> ValuesView[Value]:
         return self._values.values()
 
-    def _open(self, connection: Connection, timeout: float) -> HTTPResponse:
-        if self._name is None:
-            url = target("/v1/keys", prefix=self._prefix, suffixes="true")
-            return connection.send("GET", url, None, timeout, "text/event-stream")
-        url = target(f"/v1/watches/{self._name}/keys", prefix=self._prefix, process=self._process)
-        return connection.send("POST", url, b"", timeout)
+    def _open(self, connection: Connection, limit: Limit) -> HTTPResponse:
+        if self._name is not None:
+            return self._begin(connection, "/keys", limit, prefix=self._prefix)
+        sent, url = now(), target("/v1/keys", prefix=self._prefix, suffixes="true")
+        response = connection.send("GET", url, None, limit, "text/event-stream")
+        self._note_contact(sent, response)
+        return response
 
-    def _acknowledge(self, body: str, failure: Failure) -> HTTPResponse:
-        if self._name is None:  # the response shows whether the daemon is in contact with its cluster
-            return self._http.request("GET", target("/v1/access"))[0]
-        outcome, reason = failure or (None, None)
-        url = target(f"/v1/watches/{self._name}/ack", process=self._process, outcome=outcome, reason=reason)
-        return self._http.request("POST", url, body.encode())[0]
+    def _acknowledge(self, body: str, failure: Failure, sent: int | None) -> None:
+        if self._name is not None:
+            super()._acknowledge(body, failure, sent)
+        else:
+            self._note_contact(now(), self._http.request("GET", target("/v1/access"))[0])
 
-    async def _handle(self, lines: list[Json], acks: Acks) -> None:
-        for line in lines:
-            if self._closed.is_set():
-                return
+    def _note_contact(self, sent: int, response: HTTPResponse) -> None:
+        lease = self._lease
+        if "Rumor-Out-Of-Contact" in response.headers:
+            lease.reason, lease.until = "the daemon is out of contact with its cluster", 0
+        else:
+            lease.until = sent + MAX_SILENCE_SECONDS * 1000
+            lease.reason = f"the daemon has not answered for {MAX_SILENCE_SECONDS} s"
+        lease.is_answered = True
+
+    async def _handle(self, lines: deque[Json], acks: Acks) -> float:
+        while lines and not self._closed.is_set():
+            line = lines.popleft()
             if "reset" in line:
                 self._pending = {}
             elif line.get("deleted"):
@@ -83,23 +98,30 @@ class Watch(Stream, Mapping[str, Value]):
             elif "key" in line:
                 self._pending[line["key"]] = line
             elif "ack" in line or (self._name is None and ("cursor" in line or "cursor_suffix" in line)):
-                failure = await self._apply()
-                if "ack" in line:
-                    acks.add(line["ack"], failure)
-                self._is_current = self._has_values
-                self._changed.set()
+                try:
+                    await self._apply()
+                except BaseException as error:
+                    self._report(RumorError(f"the new values are refused: {describe(error)}", "failed"), error)
+                    self._complete(line, ("failed", describe(error)), acks)
+                    self._pass_on_interrupt(error)
+                    break
+                self._complete(line, None, acks)
+            else:
+                self._note_lease(line)
+        return 0
 
-    async def _apply(self) -> Failure:
-        try:
-            start, pending = len(self._prefix), self._pending.items()
-            values: dict[str, Any] = {key[start:]: content(line, "value", self._binary) for key, line in pending}
-            if self._on_change and (values != self._values or not self._has_values):
-                await self._finish(self._on_change(MappingProxyType(values)))
-        except (Exception, SystemExit) as error:
-            self._report(RumorError(f"the new values are refused: {describe(error)}", "failed"), error)
-            return "failed", describe(error)
+    async def _apply(self) -> None:
+        start, pending = len(self._prefix), self._pending.items()
+        values: dict[str, Any] = {key[start:]: content(line, "value", self._binary) for key, line in pending}
+        if self._on_change and (values != self._values or not self._has_values):
+            await self._finish(self._on_change(MappingProxyType(values)))
         self._values, self._has_values, self._error = values, True, None
-        return None
+
+    def _complete(self, line: Json, failure: Failure, acks: Acks) -> None:
+        if "ack" in line:
+            acks.add(line["ack"], failure)
+        self._is_ready = self._is_current = self._has_values
+        self._changed.set()
 
     def _check_end(self, line: Json) -> None:
         if "error" in line:

@@ -2,8 +2,10 @@
 
 import json
 import queue
+import select
 import socket
 import threading
+import time
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import NamedTuple
@@ -11,6 +13,8 @@ from urllib.parse import parse_qsl, urlsplit
 
 PATIENCE = 60
 CURRENT = {"current": True}
+# An answer whose headers never end, although a byte arrives every 50 ms.
+TRICKLE = (-1, "")
 
 
 class Request(NamedTuple):
@@ -28,10 +32,17 @@ class FakeDaemon(ThreadingHTTPServer):
         self.requests: list[Request] = []
         # The status and the body for each next request that is no stream. Status 0 closes the connection.
         self.answers: list[tuple[int, object]] = []
+        # The same for acknowledgements with ids. A sign of life can come at any time, and must not take them.
+        self.answers_to_ids: list[tuple[int, object]] = []
         self.acks: queue.Queue[Request] = queue.Queue()
         # Each stream begins with `first_lines`, and then sends the lines of its queue. None ends it.
         self.first_lines: list[object] = [CURRENT]
         self.streams: queue.Queue[queue.Queue[object]] = queue.Queue()
+        # Whether each request with a time gets a lease, which outlasts the test.
+        self.grants = True
+        self.newest_stream: dict[str, queue.Queue[object]] = {}
+        # The ended processes, and whether their streams were still open.
+        self.ended: list[tuple[str, bool]] = []
         self.sockets: list[socket.socket] = []
         self.headers = {"Rumor-Release": "0.8"}
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
@@ -39,6 +50,10 @@ class FakeDaemon(ThreadingHTTPServer):
     def next_ack(self) -> tuple[str, str | None]:
         ack = self.acks.get(timeout=PATIENCE)
         return ack.body, ack.query.get("outcome")
+
+    def grant(self, process: str, query: dict[str, str]) -> None:
+        if self.grants and "time" in query:
+            self.newest_stream[process].put({"current_until": int(query["time"]) + 10 * PATIENCE * 1000})
 
     def next_stream(self) -> "queue.Queue[object]":
         return self.streams.get(timeout=PATIENCE)
@@ -54,18 +69,34 @@ class Handler(BaseHTTPRequestHandler):
         request = Request(url.path, query, body, self.headers["Authorization"], port)
         self.server.requests.append(request)
         if url.path.endswith(("/records", "/keys")):
-            self.stream(request.query.get("process", f"process-{len(self.server.requests)}"))
+            self.stream(request.query.get("process", f"process-{len(self.server.requests)}"), query)
             return
-        status, answer = self.server.answers.pop(0) if self.server.answers else (200, {"id": "n1~a/1"})
+        if url.path.startswith("/v1/processes/"):
+            stream = self.server.sockets[-1]
+            is_open = stream.fileno() >= 0 and not select.select([stream], [], [], 0)[0]
+            self.server.ended.append((url.path.rpartition("/")[2], is_open))
+        answers = self.server.answers_to_ids if url.path.endswith("/ack") and body else self.server.answers
+        status, answer = answers.pop(0) if answers else (200, {"id": "n1~a/1"})
         data = answer.encode() if isinstance(answer, str) else json.dumps(answer).encode()
-        self.close_connection = not status
-        if status:
+        self.close_connection = status <= 0
+        if (status, answer) == TRICKLE:
+            self.trickle()
+        elif status:
             self.begin(status, {"Content-Length": str(len(data))})
             self.wfile.write(data)
         if url.path.endswith("/ack") and body:
             self.server.acks.put(request)
+        if url.path.endswith("/ack"):
+            self.server.grant(query["process"], query)
 
-    do_GET = do_PUT = do_POST
+    do_GET = do_PUT = do_DELETE = do_POST
+
+    def trickle(self) -> None:
+        with suppress(OSError):
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nSlow: ")
+            for _ in range(20 * PATIENCE):
+                self.wfile.write(b".")
+                time.sleep(0.05)
 
     def log_message(self, *_: object) -> None:
         """Each attempt of TLS would print an error."""
@@ -76,10 +107,12 @@ class Handler(BaseHTTPRequestHandler):
             self.send_header(name, value)
         self.end_headers()
 
-    def stream(self, process: str) -> None:
+    def stream(self, process: str, query: dict[str, str]) -> None:
         lines: queue.Queue[object] = queue.Queue()
         for each in self.server.first_lines:
             lines.put(each)
+        self.server.newest_stream[process] = lines
+        self.server.grant(process, query)
         self.server.sockets.append(self.connection)
         self.begin(200, {"Connection": "close", "Rumor-Process": process})
         self.server.streams.put(lines)

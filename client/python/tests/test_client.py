@@ -5,6 +5,9 @@ import logging
 import os
 import pickle
 import select
+import socket
+import subprocess
+import sys
 import tempfile
 import threading
 import time
@@ -14,9 +17,10 @@ from functools import partial
 from pathlib import Path
 from unittest import mock
 
-from fake_daemon import CURRENT, PATIENCE, FakeDaemon
+from fake_daemon import CURRENT, PATIENCE, TRICKLE, FakeDaemon
 
 from rumor import AsyncRumor, Record, Rumor, RumorError, WaitError
+from rumor._lease import now
 from rumor._settings import Settings
 from rumor._token import read_token
 
@@ -29,11 +33,12 @@ def record(id: str, payload: str = "text") -> dict[str, str]:
     return {"id": id, "topic": "news", "payload": payload, "ack": id}
 
 
-def until(condition: Callable[[], object]) -> None:
+def until(condition: Callable[[], object]) -> object:
     deadline = time.monotonic() + PATIENCE
-    while not condition():
+    while not (result := condition()):
         assert time.monotonic() < deadline, "the condition has not come true"
         time.sleep(0.005)
+    return result
 
 
 class ClientTest(unittest.TestCase):
@@ -180,13 +185,169 @@ class RequestTest(ClientTest):
         self.daemon.answers = [(404, {"code": "not_known", "detail": "no such key"}), (200, {"version": "0.10.0"})]
         self.assertIsNone(self.rumor.get("key"))
 
+    def test_text_of_other_hosts_stays_text(self) -> None:
+        text, shown = "a\n\x1b[2J\x9b\u202e\u2028ü", r"a\n\u001b[2J\u009b\u202e\u2028ü"
+        result = {"host": "n2", "name": "c", "state": "removed", "description": text}
+        report = {"id": "n1~a/7", "handled": False, "hosts": 1, "handled_hosts": 0, "consumers": [result]}
+        self.daemon.answers = [(424, report), (403, {"code": "denied", "detail": text})]
+        for code in "not_reached", "denied":
+            error = self.fails(code, "", lambda: self.rumor.broadcast("news", "", wait="handled"))
+            self.assertEqual(str(error)[-len(shown) :], shown)
+
     def test_checks_a_write_before_it_is_sent(self) -> None:
         self.assertRaises(TypeError, self.rumor.set, "key", None)
         self.assertRaises(ValueError, self.rumor.set, "key", "value", wait="handled", within=0)
         self.assertEqual(self.daemon.requests, [])
 
 
+class DeadlineTest(ClientTest):
+    """The timeout of the client is PATIENCE, so only `within` can end these calls in half of that time."""
+
+    def ends(self, code: str, call: Callable[..., object], *arguments: object, within: float | None = 0.1) -> None:
+        began = time.monotonic()
+        self.fails(code, "", lambda: call(*arguments, wait="handled", within=within))
+        self.assertLess(time.monotonic() - began, PATIENCE / 2)
+
+    def test_a_daemon_that_trickles(self) -> None:
+        self.daemon.answers = [TRICKLE, TRICKLE, (201, {"id": "n1~a/7"}), TRICKLE]
+        self.ends("outcome_unknown", self.rumor.broadcast, "news", "", within=None)
+        self.ends("outcome_unknown", self.rumor.set, "key", "value", within=2)
+        self.ends("not_reached", self.rumor.set, "key", "value", within=2)
+        self.assertLessEqual(int(self.daemon.requests[-1].query["within"].removesuffix("ms")), 2000)
+
+    def test_a_daemon_that_neither_reads_nor_shakes_hands(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as hung:
+            address = f"127.0.0.1:{hung.getsockname()[1]}"
+            with Rumor(f"http://{address}", timeout=PATIENCE) as rumor:
+                self.ends("outcome_unknown", rumor.broadcast, "news", bytes(32 << 20), within=2)
+            rumor_for_asyncio = AsyncRumor(f"https://{address}", timeout=PATIENCE)
+            self.ends("unreachable", lambda **wait: asyncio.run(rumor_for_asyncio.delete("key", **wait)))
+
+    def test_other_calls_that_occupy_the_handshakes(self) -> None:
+        self.rumor._http._handshakes[os.getpid()] = threading.Semaphore(0)
+        self.ends("unreachable", self.rumor.broadcast, "news", "")
+        self.assertEqual(self.daemon.requests, [])
+
+    def test_a_resolver_that_hangs(self) -> None:
+        over = threading.Event()
+        self.addCleanup(over.set)
+        with Rumor(f"http://localhost:{self.daemon.server_port}", timeout=PATIENCE) as rumor:
+            with mock.patch("socket.getaddrinfo", lambda *_, **__: over.wait(PATIENCE)):
+                self.ends("unreachable", rumor.broadcast, "news", "")
+            rumor.broadcast("news", "", wait="all", within=PATIENCE)
+
+
+class LeaseTest(ClientTest):
+    def test_is_connected_only_until_the_time_that_the_daemon_states(self) -> None:
+        self.daemon.grants = False
+        self.daemon.first_lines = [CURRENT, {"no_lease": "no\nmajority"}]
+        consumer = self.rumor.consume("news", len, on_gap=list, name="c")
+        until(lambda: str(consumer.error) == r"no lease: no\nmajority")
+        self.assertEqual((consumer.connected, self.daemon.requests[0].query["pid"]), (False, str(os.getpid())))
+        stream, end = self.daemon.next_stream(), now() + 600_000
+        for line in {"current_until": end}, {"no_lease": "a minority"}, record("1"):
+            stream.put(line)
+        self.daemon.next_ack()
+        self.assertEqual((consumer.connected, consumer.error), (True, None))
+        with mock.patch("rumor._lease._seconds", lambda: end / 1000 + 0.001):
+            self.assertEqual((consumer.connected, str(consumer.error)), (False, "no lease: a minority"))
+
+    def test_a_lease_ends_with_its_stream(self) -> None:
+        with mock.patch("rumor._stream.BRIEF_SECONDS", PATIENCE):
+            consumer = self.rumor.consume("news", len, on_gap=list, name="c")
+        self.assertTrue(consumer.connected)
+        self.daemon.grants, self.daemon.first_lines = False, [CURRENT, record("1")]
+        self.daemon.next_stream().put(None)
+        self.daemon.next_ack()
+        self.assertEqual((consumer.connected, self.daemon.ended), (False, []))
+
+    def test_a_lease_waits_for_the_values_before_it(self) -> None:
+        began, may_end = threading.Event(), threading.Event()
+        self.addCleanup(may_end.set)
+
+        def on_change(values: Mapping[str, str]) -> None:
+            if values:
+                began.set()
+                may_end.wait()
+
+        self.daemon.grants, self.daemon.first_lines = False, [{"reset": True}, {"ack": "1"}]
+        flags = self.rumor.watch("f/", name="w", on_change=on_change)
+        stream = self.daemon.next_stream()
+        for line in {"key": "f/a", "value": "1"}, {"ack": "2"}, {"current_until": now() + 600_000}:
+            stream.put(line)
+        began.wait(PATIENCE)
+        count = len(self.daemon.requests)
+        until(lambda: any("time" in each.query for each in self.daemon.requests[count:]))
+        self.assertFalse(flags.connected)
+        may_end.set()
+        until(lambda: flags.connected)
+
+    def test_asks_for_leases_in_a_steady_flow_of_acknowledgements(self) -> None:
+        self.rumor.consume("news", len, on_gap=list, name="c")
+        stream = self.daemon.next_stream()
+
+        def has_asked_twice() -> bool:
+            stream.put(record("1"))
+            return sum("time" in each.query for each in self.daemon.requests[1:]) >= 2
+
+        until(has_asked_twice)
+        first, second = [int(each.query["time"]) for each in self.daemon.requests[1:] if "time" in each.query][:2]
+        self.assertGreater(second - first, 1900)
+
+    def test_a_watch_without_a_name_depends_on_the_contact_of_its_daemon(self) -> None:
+        self.daemon.first_lines = [{"cursor": "1"}]
+        flags = self.rumor.watch("f/")
+        until(lambda: flags.connected)
+        with mock.patch("rumor._lease._seconds", return_value=now() / 1000 + 2 * PATIENCE):
+            self.assertFalse(flags.connected)
+        self.daemon.headers = {"Rumor-Out-Of-Contact": "5"}
+        until(lambda: "out of contact" in str(flags.error))
+        self.assertFalse(flags.connected)
+
+    def test_close_ends_the_process_before_its_stream(self) -> None:
+        self.rumor.consume("news", len, on_gap=list, name="c").close()
+        self.assertEqual(self.daemon.ended, [("process-1", True)])
+
+    def test_a_failed_start_ends_the_process(self) -> None:
+        self.daemon.grants, self.daemon.first_lines = False, [{"error": "removed", "code": "condition_failed"}]
+        self.fails("condition_failed", "removed", lambda: self.rumor.consume("news", len, on_gap=list, name="c"))
+        self.assertEqual(until(lambda: self.daemon.ended), [("process-1", True)])
+
+    def test_an_exit_ends_only_the_own_process(self) -> None:
+        program = f"""if True:
+            import os, rumor
+            rumor.Rumor("{self.daemon.url}", timeout={PATIENCE}).consume("news", len, on_gap=list, name="c")
+            if os.fork():
+                os.wait()
+        """
+        subprocess.run([sys.executable, "-B", "-c", program], cwd=Path(__file__).parents[1], check=True)
+        self.assertEqual([process for process, _ in self.daemon.ended], list(reversed(self.daemon.newest_stream)))
+        self.assertEqual(len(self.daemon.ended), 2)
+
+    def test_keeps_calling_without_a_readable_token_also_during_a_callback(self) -> None:
+        def anonymous_calls() -> list[str]:
+            return [each.query["process"] for each in self.daemon.requests if not each.authorization]
+
+        self.token.write_text("bearer valid\n")
+        may_end = threading.Event()
+        self.daemon.first_lines = [CURRENT, record("1")]
+        with Rumor(self.daemon.url, token_file=self.token, timeout=PATIENCE) as rumor:
+            consumer = rumor.consume("news", lambda _: may_end.wait(PATIENCE), on_gap=list, name="c")
+            self.token.unlink()
+            until(anonymous_calls)
+            self.daemon.next_stream().put(None)
+            may_end.set()
+            until(lambda: len(anonymous_calls()) >= 3)
+            self.assertEqual((set(anonymous_calls()), consumer.connected), ({"process-1"}, False))
+
+
 class ConsumerTest(ClientTest):
+    def setUp(self) -> None:
+        super().setUp()
+        pause = mock.patch("rumor._consumer.FIRST_PAUSE_SECONDS", 0.05)
+        pause.start()
+        self.addCleanup(pause.stop)
+
     def test_acknowledges_after_the_callback_and_at_close(self) -> None:
         began, may_end = threading.Event(), threading.Event()
 
@@ -203,11 +364,72 @@ class ConsumerTest(ClientTest):
         consumer.close()
         self.assertEqual([each.body for each in self.daemon.requests if each.body], ["1"])
 
-    def test_fails_a_record_and_continues(self) -> None:
-        binary = {"id": "2", "topic": "news", "payload_base64": "/w==", "ack": "2"}
-        self.daemon.first_lines = [CURRENT, record("1"), binary, record("3", "3")]
-        self.rumor.consume("news", int, on_gap=list, name="c")
+    def test_a_failed_record_is_followed_by_on_gap(self) -> None:
+        calls: list[object] = []
+
+        def on_gap() -> None:
+            calls.append(("gap", consumer.connected))
+            if len(calls) == 1:
+                raise GeneratorExit
+
+        consumer = self.rumor.consume("news", lambda text: calls.append(int(text)), on_gap=on_gap, name="c")
+        until(lambda: consumer.connected)
+        stream = self.daemon.next_stream()
+        for line in record("1"), {"id": "2", "topic": "news", "payload_base64": "/w==", "ack": "2"}, record("3", "3"):
+            stream.put(line)
         self.assertEqual([self.daemon.next_ack() for _ in range(3)], [("1", "failed"), ("2", "failed"), ("3", None)])
+        self.assertEqual(calls, [("gap", False)] * 3 + [3])
+        self.assertEqual((consumer.connected, consumer.error, len(self.daemon.sockets)), (True, None, 1))
+
+    def test_a_durable_consumer_repeats_a_failed_record_with_growing_pauses(self) -> None:
+        times = []
+
+        def callback(payload: str) -> None:
+            times.append(time.monotonic())
+            if len(times) <= 3:
+                raise KeyboardInterrupt
+
+        self.daemon.first_lines = [CURRENT, record("1"), record("2")]
+        self.rumor.consume("news", callback, on_gap=self.fail, name="c", durable=True)
+        self.assertEqual([self.daemon.next_ack() for _ in range(3)], [("1", "retrying")] * 3)
+        self.assertIn(self.daemon.next_ack(), [("1", None), ("1 2", None)])
+        self.assertGreater(times[3] - times[2], 0.19)
+
+    def test_a_record_that_always_fails_prevents_neither_start_nor_close(self) -> None:
+        self.daemon.first_lines = [record("1"), CURRENT]
+        with mock.patch("rumor._consumer.FIRST_PAUSE_SECONDS", 10 * PATIENCE):
+            consumer = self.rumor.consume("news", int, on_gap=list, name="c", durable=True)
+        self.assertEqual((consumer.connected, "ValueError" in str(consumer.error)), (False, True))
+        consumer.close()
+        self.assertEqual((self.daemon.next_ack(), len(self.daemon.ended)), (("1", "retrying"), 1))
+
+    def test_a_cancelled_callback_fails_once(self) -> None:
+        async def main() -> None:
+            async def callback(payload: str) -> None:
+                calls.append(payload)
+                if payload == "cancel":
+                    raise asyncio.CancelledError
+
+            async with AsyncRumor(self.daemon.url, timeout=PATIENCE) as rumor:
+                await rumor.consume("news", callback, on_gap=lambda: calls.append("gap"), name="c")
+                for expected in ("1", "failed"), ("2", None):
+                    self.assertEqual(await asyncio.to_thread(self.daemon.next_ack), expected)
+
+        calls: list[str] = []
+        self.daemon.first_lines = [CURRENT, record("1", "cancel"), record("2")]
+        asyncio.run(main())
+        self.assertEqual((calls, len(self.daemon.sockets)), (["cancel", "gap", "text"], 1))
+
+    def test_repetitions_do_not_keep_an_event_loop_from_ending(self) -> None:
+        async def main() -> None:
+            rumor = AsyncRumor(self.daemon.url, timeout=PATIENCE)
+            self.addCleanup(rumor._rumor.close)
+            await rumor.consume("news", lambda _: asyncio.sleep(10 * PATIENCE), on_gap=list, name="c", durable=True)
+
+        self.daemon.first_lines = [CURRENT, record("1")]
+        asyncio.run(main())
+        self.assertEqual(self.daemon.next_ack(), ("1", "retrying"))
+        until(lambda: self.daemon.ended)
 
     def test_an_awaitable_is_no_success_without_a_loop(self) -> None:
         self.assertRaises(TypeError, self.rumor.consume, "news", asyncio.sleep, on_gap=list, name="c")
@@ -222,44 +444,38 @@ class ConsumerTest(ClientTest):
         consumer = self.rumor.consume("news", len, on_gap=on_gap, name="c")
         self.daemon.first_lines = ["", "", record("1")]
         self.daemon.next_stream().put(None)
-        for outcome in "retrying", None:
-            stream = self.daemon.next_stream()
-            self.assertEqual((self.daemon.next_ack(), consumer.connected), (("1", None), False))
-            stream.put(GAP)
-            self.assertEqual(self.daemon.next_ack(), ("gap", outcome))
+        stream = self.daemon.next_stream()
+        self.assertEqual((self.daemon.next_ack(), consumer.connected), (("1", None), False))
+        stream.put(GAP)
+        self.assertEqual([self.daemon.next_ack() for _ in range(2)], [("gap", "retrying"), ("gap", None)])
         self.assertFalse(consumer.connected)
         stream.put(CURRENT)
         until(lambda: consumer.connected)
         self.assertEqual({each.query["process"] for each in self.daemon.requests[1:]}, {"process-1"})
 
-    def test_a_failed_on_gap_outweighs_the_word_of_the_daemon(self) -> None:
-        consumer = self.rumor.consume("news", len, on_gap=mock.Mock(side_effect=[ValueError(), None]), name="c")
-        self.daemon.first_lines = [CURRENT, record("1")]
-        self.daemon.next_stream().put(GAP)
-        self.assertEqual([self.daemon.next_ack() for _ in range(2)], [("gap", "retrying"), ("1", None)])
-        self.assertFalse(consumer.connected)
-        self.daemon.next_stream().put(GAP)
-        until(lambda: consumer.connected)
-
-    def test_is_cut_off_by_silence_and_with_its_daemon(self) -> None:
-        consumer = self.rumor.consume("news", len, on_gap=list, name="c")
-        self.assertTrue(consumer.connected)
-        with mock.patch("rumor._acks.MAX_SILENCE_SECONDS", 0):
+    def test_a_failed_on_gap_outlasts_the_connection(self) -> None:
+        calls = mock.Mock(side_effect=[ValueError(), None, None])
+        consumer = self.rumor.consume("news", calls, on_gap=calls, name="c")
+        self.daemon.first_lines, self.daemon.answers_to_ids = [CURRENT, record("1")], [(0, "")]
+        with mock.patch("rumor._consumer.FIRST_PAUSE_SECONDS", 10 * PATIENCE):
+            stream = self.daemon.next_stream()
+            stream.put(GAP)
+            self.assertEqual(self.daemon.next_ack(), ("gap", "retrying"))
             self.assertFalse(consumer.connected)
-        self.daemon.headers = {"Rumor-Out-Of-Contact": "5"}
-        self.daemon.next_stream().put(record("1"))
-        until(lambda: not consumer.connected)
-        self.assertIn("out of contact", str(consumer.error))
+            stream.put(None)
+            self.assertEqual(self.daemon.next_ack(), ("1", None))
+        self.assertEqual(calls.mock_calls, [mock.call(), mock.call(), mock.call("text")])
 
     def test_a_refused_acknowledgement_does_not_hide_a_takeover(self) -> None:
         consumer = self.rumor.consume("news", len, on_gap=list, name="c", durable=True)
-        self.daemon.answers = [(404, {"code": "not_known", "detail": "no such process"})]
+        self.daemon.answers_to_ids = [(404, {"code": "not_known", "detail": "no such process"})]
         stream = self.daemon.next_stream()
         stream.put(record("1"))
-        until(lambda: consumer.error)
+        until(lambda: "no such process" in str(consumer.error))
         stream.put({"error": "taken over", "code": "condition_failed"})
         consumer._thread.join(PATIENCE)
         self.assertEqual((str(consumer.error), self.daemon.streams.qsize()), ("taken over", 0))
+        self.assertEqual(self.daemon.ended, [("process-1", True)])
 
     def test_keeps_its_connection_open_until_it_has_another(self) -> None:
         self.token.write_text("bearer valid\n")
@@ -283,13 +499,23 @@ class ConsumerTest(ClientTest):
         cache = {"/prices": "old"}
         temporary = self.rumor.consume("news", len, on_gap=cache.clear, name="temporary")
         durable = self.rumor.consume("news", len, on_gap=list, name="durable", durable=True)
-        if not (child := os.fork()):
-            os._exit(0 if temporary.connected and not durable.connected and not cache else 1)
+        until(lambda: temporary.connected and durable.connected)
+        with mock.patch("rumor._stream.BRIEF_SECONDS", PATIENCE):
+            if not (child := os.fork()):
+                os._exit(0 if temporary.connected and not durable.connected and not cache else 1)
         self.assertEqual(os.waitpid(child, 0)[1], 0)
         opened = [(each.path, "process" in each.query) for each in self.daemon.requests if "topics" in each.query]
         self.assertEqual(opened[2:], [("/v1/consumers/temporary/records", False)])
         self.daemon.next_stream().put(record("1"))
         self.assertEqual((self.daemon.next_ack(), len(cache)), (("1", None), 1))
+
+    def test_a_child_does_not_inherit_the_lease(self) -> None:
+        consumer = self.rumor.consume("news", len, on_gap=list, name="c")
+        until(lambda: consumer.connected)
+        self.daemon.grants = False
+        if not (child := os.fork()):
+            os._exit(consumer.connected)
+        self.assertEqual((os.waitpid(child, 0)[1], consumer.connected), (0, True))
 
     def test_awaits_callbacks_on_the_loop_of_the_caller(self) -> None:
         async def main() -> None:
