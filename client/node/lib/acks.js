@@ -1,14 +1,13 @@
 // Sends acknowledgements and signs of life, also while an async callback runs.
 
-import { asRumorError, RumorError } from './results.js';
+import { now } from './lease.js';
+import { asRumorError } from './results.js';
 
-/** @import { IncomingMessage } from 'node:http' */
+/** @import { RumorError } from './results.js' */
 /** @typedef {{ outcome: string, reason: string } | undefined} Failure */
 
 const MAX_IDS = 1000;
-const SIGN_OF_LIFE_MS = 4000;
-// The daemon forgets a process after 30 s of silence.
-const MAX_SILENCE_MS = 20_000;
+export const SIGN_OF_LIFE_MS = 2000;
 
 /** Belongs to one connection of a stream. The next connection repeats the lines that remain unacknowledged. */
 export class Acks {
@@ -18,65 +17,71 @@ export class Acks {
   #queue = [];
   /** @type {Promise<void> | undefined} */
   sending;
-  #heard = 0;
-  #isCutOff = false;
-  #timer = setInterval(() => (this.sending ??= this.#sendAll()), SIGN_OF_LIFE_MS);
+  /** Ends the pause before a callback is repeated. */
+  over = new AbortController();
+  #isSignDue = false;
+  #hasEnded = false;
+  #timer = setTimeout(() => {
+    this.#isSignDue = true;
+    this.sending ??= this.#sendAll();
+  }, SIGN_OF_LIFE_MS);
 
   /**
-   * @param {(body: string, failure: Failure) => Promise<{ response: IncomingMessage }>} send
-   * @param {() => void} onSent @param {boolean} onlyNewest
+   * @param {(body: string, failure: Failure, time?: number) => Promise<unknown>} send
+   * @param {() => void} onSent @param {(error: RumorError) => Promise<void>} onUnheard @param {boolean} onlyNewest
    */
-  constructor(send, onSent, onlyNewest) {
+  constructor(send, onSent, onUnheard, onlyNewest) {
     this.send = send;
     this.onSent = onSent;
+    this.onUnheard = onUnheard;
     this.onlyNewest = onlyNewest;
   }
 
   /** @param {string} ack @param {Failure} [failure] */
   add(ack, failure) {
+    if (this.error) return;
     if (this.onlyNewest) this.#queue.length = 0;
     this.#queue.push([ack, failure]);
     this.sending ??= this.#sendAll();
   }
 
-  /**
-   * Counts from the start of the request, because this process can have been blocked before the response.
-   * @param {number} sent @param {IncomingMessage} response
-   */
-  accepted(sent, response) {
-    this.#isCutOff = 'rumor-out-of-contact' in response.headers;
-    this.#heard = sent;
-  }
-
-  problem() {
-    if (this.error) return this.error;
-    if (performance.now() - this.#heard > MAX_SILENCE_MS) {
-      return new RumorError(`the daemon has accepted no sign of life for ${MAX_SILENCE_MS / 1000} s`, 'unreachable');
-    }
-    return this.#isCutOff ? new RumorError('the daemon is out of contact with its cluster', 'unreachable') : undefined;
-  }
-
   async end() {
-    clearInterval(this.#timer);
+    this.#hasEnded = true;
+    clearTimeout(this.#timer);
     await this.sending;
   }
 
-  /** After an error, `sending` remains set, so that nothing more is sent. */
+  /** Signs of life continue after an error, because a callback can delay the next connection for any time. */
   async #sendAll() {
+    await undefined; // the caller adds the other lines of its batch
+    while (this.#queue.length || (this.#isSignDue && !this.#hasEnded)) {
+      try {
+        await this.#sendBatch();
+      } catch (cause) {
+        const error = asRumorError(cause, 'cannot acknowledge', 'unreachable');
+        if (this.error) await this.onUnheard(error);
+        this.error ??= error;
+        this.#queue.length = 0;
+        this.over.abort();
+      }
+    }
+    this.sending = undefined;
+    this.onSent();
+  }
+
+  /** A request for a lease replaces the one that waits. So only one in each interval has the time. */
+  async #sendBatch() {
+    const failure = this.#queue[0]?.[1];
+    const limit = Math.min(failure?.outcome === 'retrying' ? 1 : MAX_IDS, this.#queue.length);
+    let count = 0;
+    while (count < limit && isSame(this.#queue[count][1], failure)) count++;
+    const ids = this.#queue.splice(0, count).map(([ack]) => ack);
+    const isDue = this.#isSignDue;
+    this.#isSignDue = false;
     try {
-      await undefined; // the caller adds the other lines of its batch
-      do {
-        const failure = this.#queue[0]?.[1];
-        let count = 0;
-        while (count < Math.min(MAX_IDS, this.#queue.length) && isSame(this.#queue[count][1], failure)) count++;
-        const body = this.#queue.splice(0, count).map(([ack]) => ack);
-        const sent = performance.now();
-        this.accepted(sent, (await this.send(body.join(' '), failure)).response);
-      } while (this.#queue.length);
-      this.sending = undefined;
-      this.onSent();
-    } catch (error) {
-      this.error = asRumorError(error, 'cannot acknowledge', 'unreachable');
+      await this.send(ids.join(' '), failure, isDue ? now() : undefined);
+    } finally {
+      if (isDue && !this.#hasEnded) this.#timer.refresh();
     }
   }
 }

@@ -3,7 +3,7 @@
 import { isUtf8 } from 'node:buffer';
 import { inspect } from 'node:util';
 import { consume } from './consumer.js';
-import { Http, target } from './http.js';
+import { GRACE_MS, Http, target } from './http.js';
 import { content, handled, notText, RumorError, stored, WaitError } from './results.js';
 import { Settings } from './settings.js';
 import { watch } from './watch.js';
@@ -94,30 +94,29 @@ export class Rumor {
 
   /** @param {string} method @param {string} path @param {Data | undefined} body @param {WaitOptions} options */
   async #write(method, path, body, { wait, within }, more = {}) {
-    const url = target(path, {
-      wait,
-      within: within === undefined ? undefined : `${checked('within', within)}ms`,
-      ...more,
-    });
-    const answer = await this.#json(method, url, body, wait === undefined ? 0 : (within ?? 5000));
+    const waits = wait !== undefined || within !== undefined;
+    const deadline = waits ? deadlineOf(within ?? 5000) : Infinity;
+    const answer = await this.#json(method, target(path, { wait, ...more }), body, deadline, waits);
     return wait === 'handled' ? handled(answer) : stored(answer);
   }
 
   /** @param {string} method @param {string} key @param {Data | undefined} value @param {WaitOptions} options */
   async #writeKey(method, key, value, options) {
     if (options.wait !== 'handled') return this.#write(method, keyPath(key), value, options);
-    const within = checked('within', options.within ?? 60_000);
-    const { id } = await this.#write(method, keyPath(key), value, {});
-    const url = target(`/v1/handling/${id}`, { within: `${within}ms` });
-    const answer = await this.#json('GET', url, undefined, within).catch(error => {
+    const deadline = deadlineOf(options.within ?? 60_000);
+    const { id } = stored(await this.#json(method, target(keyPath(key)), value, deadline, false));
+    const answer = await this.#json('GET', target(`/v1/handling/${id}`), undefined, deadline, true).catch(error => {
       throw new WaitError(`${id} is stored, but its wait has failed: ${error.message}`, id);
     });
     return handled(answer);
   }
 
-  /** @param {string} method @param {string} url @param {Data | undefined} body @param {number} wait */
-  async #json(method, url, body, wait) {
-    const { data } = await this.#context.http.ifOpen().request(method, url, body, wait);
+  /**
+   * @param {string} method @param {string} url @param {Data | undefined} body
+   * @param {number} deadline @param {boolean} waits
+   */
+  async #json(method, url, body, deadline, waits) {
+    const { data } = await this.#context.http.ifOpen().request(method, url, body, deadline, waits);
     try {
       const answer = JSON.parse(data.toString());
       if (answer.id) return answer;
@@ -141,6 +140,9 @@ const data = value => (value instanceof Uint8Array ? value : text('a payload or 
 
 /** @param {string} key */
 const keyPath = key => `/v1/keys/${text('a key', key)}`;
+
+/** @param {number} within */
+const deadlineOf = within => performance.now() + checked('within', within) + GRACE_MS;
 
 /** @param {string} name @param {number} ms */
 function checked(name, ms) {

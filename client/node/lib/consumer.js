@@ -1,8 +1,8 @@
 // Passes records to a callback, and acknowledges each one after the callback has finished.
 
+import { setTimeout } from 'node:timers/promises';
 import { inspect } from 'node:util';
-import { target } from './http.js';
-import { content, RumorError } from './results.js';
+import { content, printable, RumorError } from './results.js';
 import { checkCallback, describe, Handle, Stream } from './stream.js';
 
 /**
@@ -10,6 +10,10 @@ import { checkCallback, describe, Handle, Stream } from './stream.js';
  * @import { Json } from './results.js'
  * @import { Consumer, ConsumeOptions } from './types.js'
  */
+
+// Before a failed callback is repeated. Each further pause is twice as long.
+const FIRST_PAUSE_MS = 1000;
+const MAX_PAUSE_MS = 60_000;
 
 /**
  * @param {import('./stream.js').Context} context
@@ -23,64 +27,77 @@ export async function consume(context, topics, callback, { name, onGap, durable 
   checkCallback('onGap', onGap);
   if (typeof name !== 'string' || !topics.length)
     throw new TypeError("a consumer needs a name and a topic; '*' matches all");
-  const path = `/v1/consumers/${name}`;
   const label = `the consumer '${name}'`;
   let owesGap = false;
   let daemonSaysCurrent = false;
+  let pause = 0;
 
   const stream = new Stream(context, {
     label,
-    open(connection, process) {
+    path: `/v1/consumers/${name}`,
+    /** @returns {Promise<import('node:http').IncomingMessage>} */
+    open(connection) {
       daemonSaysCurrent = false;
-      return connection.send(
-        'POST',
-        target(`${path}/records`, { topics, temporary: !durable, process, current: true }),
-      );
+      return stream.begin(connection, '/records', { topics, temporary: !durable, current: true });
     },
-    acknowledge: (body, failure, process) =>
-      context.http.request('POST', target(`${path}/ack`, { process, ...failure }), body),
     handle(line, acks) {
       if ('error' in line) throw ended(new RumorError(line.error, line.code));
-      if ('gap' in line) return passGap(line.ack, acks);
-      if ('current' in line) {
-        daemonSaysCurrent = true;
-        updateCurrent();
-      }
-      return 'topic' in line ? passRecord(line, acks) : undefined;
+      if ('current' in line) daemonSaysCurrent = true;
+      if ('gap' in line || 'topic' in line || owesGap) return pass(line, acks);
+      updateCurrent();
     },
   });
 
   function updateCurrent() {
-    if (!daemonSaysCurrent || owesGap) return;
-    stream.isCurrent = true;
+    if (!daemonSaysCurrent || stream.isCurrent) return;
+    stream.isReady = stream.isCurrent = true;
     stream.lastError = undefined;
     stream.changed();
   }
 
-  /** @param {Json} line @param {Acks} acks */
-  async function passRecord(line, acks) {
-    try {
-      await callback(content(line, 'payload', binary), { id: line.id, topic: line.topic });
-      acks.add(line.ack);
-    } catch (error) {
-      acks.add(line.ack, { outcome: 'failed', reason: describe(error) });
-      context.logger.warn(`rumor: ${label} has failed to handle ${line.id}: ${inspect(error)}`);
+  /** Repeats until it succeeds, or until the connection is over. @param {Json} line @param {Acks} acks */
+  async function pass(line, acks) {
+    while (!acks.over.signal.aborted) {
+      try {
+        if ('gap' in line || owesGap) {
+          [stream.isCurrent, owesGap] = [false, true];
+          await onGap();
+          owesGap = false;
+        }
+        if ('topic' in line) await callback(content(line, 'payload', binary), { id: line.id, topic: line.topic });
+        pause = 0;
+        updateCurrent();
+        if ('ack' in line) acks.add(line.ack);
+        return;
+      } catch (cause) {
+        const isRecord = !owesGap;
+        fail(line, cause, acks);
+        if (isRecord && !durable) {
+          [owesGap, line] = [true, {}];
+        } else {
+          pause = Math.min(MAX_PAUSE_MS, 2 * pause) || FIRST_PAUSE_MS;
+          await setTimeout(pause, undefined, { signal: acks.over.signal }).catch(() => {});
+        }
+      }
     }
   }
 
-  /** If onGap fails, the gap remains, so the next connection calls it again. @param {string} ack @param {Acks} acks */
-  async function passGap(ack, acks) {
+  /** @param {Json} line @param {unknown} cause @param {Acks} acks */
+  function fail(line, cause, acks) {
     stream.isCurrent = false;
-    owesGap = true;
-    try {
-      await onGap();
-    } catch (cause) {
-      acks.add(ack, { outcome: 'retrying', reason: describe(cause) });
-      throw new RumorError(`onGap has failed: ${describe(cause)}`, 'failed', { cause });
+    const reason = describe(cause);
+    if (owesGap) {
+      if ('gap' in line) acks.add(line.ack, { outcome: 'retrying', reason });
+      return stream.report(new RumorError(`onGap has failed: ${reason}`, 'failed', { cause }));
     }
-    owesGap = false;
-    acks.add(ack);
-    updateCurrent();
+    acks.add(line.ack, { outcome: durable ? 'retrying' : 'failed', reason });
+    stream.lastError = new RumorError(`the callback has failed: ${reason}`, 'failed', { cause });
+    // The line `current` can be behind this record, which must not prevent the start.
+    stream.isReady ||= durable;
+    stream.changed();
+    // The indentation keeps the stack readable, and lets no line of a message pass for an entry of the log.
+    const details = inspect(cause).split('\n').map(printable).join('\n  ');
+    context.logger.warn(`rumor: ${label} has failed to handle ${printable(line.id)}: ${details}`);
   }
 
   /** @param {RumorError} error */

@@ -16,6 +16,15 @@ const MAX_IDLE_MS = 10_000;
 const MAX_IDLE_CONNECTIONS = 64;
 // A TLS handshake costs as much as 20 requests, so a burst mostly waits for connections that become free.
 const MAX_HANDSHAKES = 2;
+// A timer can fire this much before its time.
+const TIMER_ERROR_MS = 50;
+// A call ends less than a second after `within`. In this time, the daemon's report of a failed wait can arrive.
+export const GRACE_MS = 900;
+// A program starts without a lease, and ends without the daemon's answer, after this time.
+export const BRIEF_MS = 1000;
+
+/** The time for the next step of a call. @param {number} deadline by `performance.now` @param {number} timeout */
+const left = (deadline, timeout) => Math.max(0, Math.ceil(Math.min(timeout, deadline - performance.now())));
 
 /** @param {string} path @param {Record<string, unknown>} parameters */
 export function target(path, parameters = {}) {
@@ -137,6 +146,8 @@ export class Http {
   #handshakes = 0;
   /** @type {{ resolve(value?: unknown): void, reject(error: unknown): void }[]} */
   #waiting = [];
+  /** @type {((timeout: number) => Promise<Connection>) | undefined} Verifies the last daemon again, without a file. */
+  #reopen;
 
   /** @param {import('./settings.js').Settings} settings @param {number} timeout */
   constructor(settings, timeout) {
@@ -144,19 +155,42 @@ export class Http {
     this.timeout = timeout;
   }
 
-  /** @param {string} method @param {string} target @param {string | Uint8Array} [body] */
-  async request(method, target, body, wait = 0) {
-    const connection = await this.#acquire();
+  /**
+   * With `waits`, the daemon gets the time until the deadline as the parameter `within`.
+   * @param {string} method @param {string} target @param {string | Uint8Array} [body]
+   */
+  async request(method, target, body, deadline = Infinity, waits = false) {
+    const connection = await this.#acquire(deadline);
+    const timeout = deadline === Infinity ? this.timeout : Infinity;
+    if (waits) target += `&within=${Math.max(1, left(deadline - GRACE_MS, Infinity))}ms`;
     try {
-      const response = await connection.limit(this.timeout + wait, connection.send(method, target, body));
-      const data = Buffer.concat(await connection.limit(this.timeout, response.toArray()));
+      const response = await connection.limit(left(deadline, timeout), connection.send(method, target, body));
+      const data = Buffer.concat(await connection.limit(left(deadline, timeout), response.toArray()));
       this.#release(connection, true);
       return { response, data };
     } catch (error) {
       // The read of an absent key is common, and leaves the connection intact.
       this.#release(connection, method === 'GET' && error instanceof RumorError && error.code === 'not_known');
-      throw connection.failure(await this.checkRelease(error), method === 'GET' ? 'unreachable' : 'outcome_unknown');
+      const code = method === 'GET' ? 'unreachable' : 'outcome_unknown';
+      throw connection.failure(await this.checkRelease(error, deadline), code);
     }
+  }
+
+  /** Without this request, waits count the process until its lease has expired. @param {string} id */
+  async endProcess(id, deadline = performance.now() + BRIEF_MS) {
+    await this.request('DELETE', target(`/v1/processes/${id}`), undefined, deadline).catch(() => {});
+  }
+
+  /**
+   * Reaches a daemon although the credentials are unreadable, or make the handshake fail. Ignores the answer.
+   * @param {string} target @param {number} deadline
+   */
+  async callWithoutCredentials(target, deadline) {
+    const connection = await this.#reopen?.(left(deadline, Infinity)).catch(() => undefined);
+    if (!connection) return;
+    connection.token = undefined;
+    await connection.limit(left(deadline, Infinity), connection.send('POST', target)).catch(() => {});
+    connection.socket.destroy();
   }
 
   /** @param {Connection} connection @param {boolean} isIntact */
@@ -169,9 +203,9 @@ export class Http {
   }
 
   /** Returns the error to report. @param {unknown} error */
-  async checkRelease(error) {
+  async checkRelease(error, deadline = Infinity) {
     if (!(error instanceof UnknownRelease)) return error;
-    const version = await this.#version().catch(() => undefined);
+    const version = await this.#version(deadline).catch(() => undefined);
     // A proxy can have removed the header.
     if (version && version.localeCompare(RELEASE, 'en', { numeric: true }) >= 0) return error;
     const runs = version ? `Rumor ${version}` : `a release of Rumor before ${RELEASE}`;
@@ -179,34 +213,53 @@ export class Http {
     return new RumorError(message, 'needs_upgrade');
   }
 
-  /** @returns {Promise<string | undefined>} */
-  async #version() {
-    const connection = await this.connect();
+  /** @param {number} deadline @returns {Promise<string | undefined>} */
+  async #version(deadline) {
+    const connection = await this.connect(deadline);
     try {
       const status = connection.send('GET', '/v1/status').then(response => response.toArray());
-      return JSON.parse(Buffer.concat(await connection.limit(this.timeout, status)).toString()).version;
+      return JSON.parse(Buffer.concat(await connection.limit(left(deadline, this.timeout), status)).toString()).version;
     } finally {
       connection.socket.destroy();
     }
   }
 
-  async #acquire() {
+  /** @param {number} deadline */
+  async #acquire(deadline) {
     let connection;
     while (!(connection = this.#reuse()) && this.#handshakes >= MAX_HANDSHAKES) {
-      await new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }));
+      await this.#awaitTurn(deadline);
     }
     if (connection) return connection;
     this.#handshakes++;
     try {
-      return await this.connect();
+      return await this.connect(deadline);
     } catch (error) {
-      // Otherwise each of them would add a timeout.
-      for (const each of this.#waiting.splice(0)) each.reject(error);
+      // Otherwise each of them would add a timeout. But the deadline of this call is not theirs.
+      if (left(deadline, Infinity) > TIMER_ERROR_MS) for (const each of this.#waiting.splice(0)) each.reject(error);
       throw error;
     } finally {
       this.#handshakes--;
       this.#waiting.shift()?.resolve();
     }
+  }
+
+  /** @param {number} deadline */
+  #awaitTurn(deadline) {
+    /** @type {NodeJS.Timeout | undefined} */
+    let timer;
+    return new Promise((resolve, reject) => {
+      const waiter = { resolve, reject };
+      this.#waiting.push(waiter);
+      if (deadline === Infinity) return;
+      timer = setTimeout(
+        () => {
+          this.#waiting = this.#waiting.filter(each => each !== waiter);
+          reject(new RumorError(`cannot connect to ${this.settings.urls[0].origin} in time`, 'unreachable'));
+        },
+        left(deadline, Infinity),
+      );
+    }).finally(() => clearTimeout(timer));
   }
 
   #reuse() {
@@ -216,11 +269,11 @@ export class Http {
     }
   }
 
-  async connect() {
+  async connect(deadline = Infinity) {
     const problems = [];
     for (const url of this.settings.urls) {
       try {
-        return await this.#connect(url);
+        return await this.#connect(url, deadline);
       } catch (error) {
         if (error instanceof RumorError) throw error;
         const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
@@ -234,14 +287,15 @@ export class Http {
     throw new RumorError(problems.join('; '), 'unreachable');
   }
 
-  /** @param {URL} url */
-  async #connect(url) {
+  /** @param {URL} url @param {number} deadline */
+  async #connect(url, deadline) {
     const { settings, timeout } = this;
     let failure;
     for (const token of settings.tokensToProve(url)) {
       try {
-        const connection = await Connection.prove(url, timeout, token);
+        const connection = await Connection.prove(url, left(deadline, timeout), token);
         settings.remember(token);
+        this.#reopen = limit => Connection.prove(url, limit, token);
         return connection;
       } catch (error) {
         if (!(error instanceof Unproved) || settings.needsProof(url)) throw error;
@@ -255,12 +309,13 @@ export class Http {
     /** @param {Error} error */
     const explain = error =>
       `${before}its certificate is not trusted for this host: ${error.message}; check RUMOR_TLS_CA`;
-    const connection = await Connection.open(url, timeout, secure, explain);
+    const connection = await Connection.open(url, left(deadline, timeout), secure, explain);
     const refusal = !secure && settings.refusalOfPlain(connection.socket);
     if (refusal) {
       connection.socket.destroy();
       throw new Unproved(before + refusal);
     }
+    this.#reopen = limit => Connection.open(url, limit, secure && { ...secure, cert: undefined, key: undefined });
     connection.token = token;
     return connection;
   }

@@ -3,12 +3,21 @@
 /** @import { Result } from './types.js' */
 /** @typedef {Record<string, any>} Json */
 
+// Control characters, separators of lines and paragraphs, and the characters that change the direction of text.
+const CONTROLS = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
+/** @type {Record<string, string>} */
+const ESCAPES = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
+
+/** Text from another host must neither control a terminal nor forge a line of a log. @param {string} text */
+export const printable = text =>
+  text.replace(CONTROLS, each => ESCAPES[each] ?? `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
 export class RumorError extends Error {
   name = 'RumorError';
 
   /** @param {string} message @param {string} code @param {ErrorOptions} [options] */
   constructor(message, code, options) {
-    super(message, options);
+    super(printable(String(message)), options);
     this.code = code;
   }
 }

@@ -15,6 +15,8 @@ export class Settings {
 
   /** @param {import('./types.js').Options} options */
   constructor({ url, tokenFile, caFile }) {
+    /** Another thread can make the same settings from this. */
+    this.source = { options: { url, tokenFile, caFile }, env: { ...process.env } };
     url ||= variable('RUMOR_URL');
     this.tokenFile = tokenFile || variable('RUMOR_TOKEN_FILE');
     const files = ['CERT', 'KEY', 'CA'].map(each => (tokenFile ? '' : variable(`RUMOR_CLIENT_${each}`)));

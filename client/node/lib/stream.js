@@ -2,12 +2,14 @@
 
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { inspect, types } from 'node:util';
-import { Acks } from './acks.js';
+import { Acks, SIGN_OF_LIFE_MS } from './acks.js';
+import { atExit } from './exit.js';
+import { BRIEF_MS, target } from './http.js';
+import { Lease, now } from './lease.js';
 import { asRumorError, RumorError } from './results.js';
 
 /**
  * @import { IncomingMessage } from 'node:http'
- * @import { Failure } from './acks.js'
  * @import { Connection, Http } from './http.js'
  * @import { Json } from './results.js'
  * @typedef {{ http: Http, logger: { warn(message: string): void }, streams: Set<Stream> }} Context
@@ -15,8 +17,9 @@ import { asRumorError, RumorError } from './results.js';
  * @typedef {object} Reader The part in which a consumer and a watch differ.
  * @property {string} label
  * @property {boolean} [onlyNewestAck]
- * @property {(connection: Connection, process?: string) => Promise<IncomingMessage>} open
- * @property {(body: string, failure: Failure, process?: string) => ReturnType<Http['request']>} acknowledge
+ * @property {string} path Of the consumer or of the watch with a name.
+ * @property {(connection: Connection) => Promise<IncomingMessage>} open
+ * @property {() => Promise<unknown>} [poll] Replaces the signs of life.
  * @property {(line: Json, acks: Acks) => Promise<void> | undefined} handle
  */
 
@@ -26,7 +29,15 @@ const MIN_READ_MS = 10_000;
 const MAX_TURN_MS = 10;
 
 export class Stream {
+  /** Whether the start can return. */
+  isReady = false;
+  /** Whether the data of the program is as new as the lines that were read. */
   isCurrent = false;
+  lease = new Lease();
+  #isLapseLogged = false;
+  #nextAnonymousCall = 0;
+  /** @type {Promise<void> | undefined} */
+  #ending;
   /** @type {RumorError | undefined} */
   lastError;
   /** Wakes `start`. */
@@ -59,11 +70,12 @@ export class Stream {
   get connected() {
     const session = this.#session;
     if (!session || session.isOver || !session.connection.socket.writable) return false;
-    return this.isCurrent && !this.#isClosed && !session.acks.problem();
+    return this.isCurrent && !this.#isClosed && !session.acks.error && now() < this.lease.until;
   }
 
   get error() {
-    return (this.#isClosed ? undefined : this.#session?.acks.problem()) ?? this.lastError;
+    if (!this.#session || this.#isClosed) return this.lastError;
+    return this.#session.acks.error ?? this.lastError ?? this.lease.problem();
   }
 
   async start() {
@@ -71,32 +83,91 @@ export class Stream {
     const deadline = performance.now() + timeout;
     this.context.streams.add(this);
     this.#running = this.#run();
-    while (!(this.isCurrent && this.#session && !(this.reader.onlyNewestAck && this.#session.acks.sending))) {
+    while (!this.#isCounted()) {
       const isRefused = this.lastError?.code === 'invalid' || this.lastError?.code === 'needs_upgrade';
       if (this.#isClosed || isRefused || performance.now() > deadline) {
         const cause = this.error ?? new RumorError(`it is not ready after ${timeout} ms`, 'unreachable');
         this.stop();
+        await within(BRIEF_MS, this.#running).catch(() => {});
         throw new RumorError(`cannot start ${this.reader.label}: ${cause.message}`, cause.code, { cause });
       }
-      const changed = new Promise(resolve => (this.changed = () => resolve(undefined)));
-      await within(deadline - performance.now(), changed).catch(() => {});
+      await this.#awaitChange(deadline);
     }
+    const end = performance.now() + BRIEF_MS;
+    while (!this.lease.isAnswered && !this.#isClosed && performance.now() < end) await this.#awaitChange(end);
+  }
+
+  #isCounted() {
+    const acks = this.#session?.acks;
+    return this.isReady && acks && !(this.reader.onlyNewestAck && (acks.sending || acks.error));
+  }
+
+  /** @param {number} deadline */
+  async #awaitChange(deadline) {
+    const changed = new Promise(resolve => (this.changed = () => resolve(undefined)));
+    await within(deadline - performance.now(), changed).catch(() => {});
   }
 
   /** The wait has a limit, because the running callback can be the caller. */
   async close() {
     const session = this.#session;
     this.stop();
-    if (!session) return;
-    await Promise.race([this.#running, setTimeout(this.context.http.timeout, undefined, { ref: false })]);
-    session.connection.socket.destroy();
+    await within(session ? this.context.http.timeout : BRIEF_MS, this.#running).catch(() => {});
+    session?.connection.socket.destroy();
   }
 
   stop() {
     this.#closed.abort();
     this.changed();
     const session = this.#session;
-    if (session && !session.isHandling) void session.acks.end().then(() => session.connection.socket.destroy());
+    session?.acks.over.abort();
+    if (!session || session.isHandling) return;
+    void session.acks
+      .end()
+      .then(() => this.#endProcess())
+      .then(() => session.connection.socket.destroy());
+  }
+
+  /** `connected` is false by now. */
+  async #endProcess() {
+    if (this.#process) await (this.#ending ??= this.context.http.endProcess(this.#process));
+  }
+
+  /** Without a connection, the daemon is probably down, and would only delay the exit. */
+  #stopAtExit() {
+    this.#closed.abort();
+    const { source } = this.context.http.settings;
+    return this.#session && this.#process ? { source, process: this.#process } : undefined;
+  }
+
+  /** The daemon counts a process that it refuses, but only if a request with its id arrives. @param {RumorError} error */
+  async #stayCounted(error) {
+    const mayBeUnheard = ['denied', 'unreachable', 'outcome_unknown'].includes(error.code);
+    if (!mayBeUnheard || !this.#process || performance.now() < this.#nextAnonymousCall) return;
+    this.#nextAnonymousCall = performance.now() + SIGN_OF_LIFE_MS;
+    const url = target(`${this.reader.path}/ack`, { process: this.#process });
+    await this.context.http.callWithoutCredentials(url, performance.now() + MIN_READ_MS / 2);
+  }
+
+  /** @param {Connection} connection @param {string} path @param {Record<string, unknown>} parameters */
+  begin(connection, path, parameters) {
+    const own = { process: this.#process, time: now(), pid: process.pid };
+    return connection.send('POST', target(this.reader.path + path, { ...parameters, ...own }));
+  }
+
+  /** @param {string} body @param {import('./acks.js').Failure} failure @param {number} [time] */
+  #acknowledge(body, failure, time) {
+    const url = target(`${this.reader.path}/ack`, { process: this.#process, ...failure, time });
+    return this.context.http.request('POST', url, body);
+  }
+
+  /** A lease covers the lines before it, so it must wait for their callbacks. @param {Json} line */
+  #noteLease(line) {
+    this.lease.note(line);
+    const problem = this.lease.problem();
+    if (problem && !this.#isLapseLogged) this.context.logger.warn(`rumor: ${this.reader.label}: ${problem.message}`);
+    this.#isLapseLogged = !!problem;
+    this.changed();
   }
 
   /** @param {RumorError} error */
@@ -108,13 +179,19 @@ export class Stream {
   }
 
   async #run() {
+    const forget = atExit(() => this.#stopAtExit());
     for (let pause = 0; !this.#isClosed;) {
+      const accepted = this.#accepted;
       const error = await this.#follow().catch(cause => asRumorError(cause, 'the stream has failed', 'unreachable'));
       pause = pause && !this.isCurrent ? Math.min(1000, 2 * pause) : 100;
-      this.isCurrent = false;
-      if (!this.#isClosed) this.report(error);
+      this.isReady = this.isCurrent = false;
+      if (this.#isClosed) break;
+      this.report(error);
+      if (this.#accepted === accepted) await this.#stayCounted(error);
       await setTimeout(pause * (1 - Math.random() / 2), undefined, { signal: this.#closed.signal }).catch(() => {});
     }
+    await this.#endProcess();
+    forget();
     this.#accepted?.socket.destroy();
     this.context.streams.delete(this);
   }
@@ -123,19 +200,19 @@ export class Stream {
   async #follow() {
     const connection = await this.context.http.connect();
     const timeout = Math.max(this.context.http.timeout, MIN_READ_MS);
-    const sent = performance.now();
+    this.lease = new Lease();
     let acks;
     try {
-      const response = await connection.limit(timeout, this.reader.open(connection, this.#process));
+      const response = await connection.limit(timeout, this.reader.open(connection));
       this.#accepted?.socket.destroy();
       this.#accepted = connection;
-      const process = (this.#process = response.headers['rumor-process']?.toString());
+      this.#process = response.headers['rumor-process']?.toString();
       acks = new Acks(
-        (body, failure) => this.reader.acknowledge(body, failure, process),
+        this.reader.poll ?? ((body, failure, time) => this.#acknowledge(body, failure, time)),
         () => this.changed(),
+        error => this.#stayCounted(error),
         !!this.reader.onlyNewestAck,
       );
-      acks.accepted(sent, response);
       this.#session = { connection, acks, isHandling: false, isOver: false };
       await this.#read(batches(response, timeout), this.#session);
       return acks.error ?? new RumorError('the daemon has ended the stream', 'unreachable');
@@ -161,6 +238,7 @@ export class Stream {
         if (session.acks.error && !('error' in line)) continue;
         const pending = this.reader.handle(line, session.acks);
         if (pending) await pending;
+        if ('current_until' in line || 'no_lease' in line) this.#noteLease(line);
         if (performance.now() > turnEnd) turnEnd = await setImmediate().then(() => performance.now() + MAX_TURN_MS);
       }
       session.isHandling = false;
@@ -217,7 +295,8 @@ function within(timeout, step) {
 
 /** The daemon keeps 200 characters of a reason. @param {unknown} error */
 export function describe(error) {
-  const text = error instanceof RumorError ? error.message : types.isNativeError(error) ? `${error}` : inspect(error);
+  const isError = error instanceof Error || types.isNativeError(error);
+  const text = error instanceof RumorError ? error.message : isError ? `${error}` : inspect(error);
   return text.slice(0, 200).toWellFormed();
 }
 

@@ -8,7 +8,7 @@ export interface Options {
   tokenFile?: string;
   /** Verifies the daemon by its host name, instead of with the token file. Default: RUMOR_TLS_CA. */
   caFile?: string;
-  /** For a connection, an answer, and the start of a consumer or watch. Default: 10,000. */
+  /** For a connection, an answer without a wait, and the start of a consumer or watch. Default: 10,000. */
   timeout?: number;
   /** Gets lost connections and the errors of callbacks. Default: console. */
   logger?: { warn(message: string): void };
@@ -22,7 +22,7 @@ export type Content<Binary extends boolean> = Binary extends true ? Buffer : str
 export interface WaitOptions {
   /** A write whose wait is not reached rejects with a WaitError. */
   wait?: 'majority' | 'all' | 'handled' | number;
-  /** Default: 5,000, or 60,000 until a key is handled. */
+  /** The call ends at most a second later, even if the daemon hangs. Default: 5,000, or 60,000 until a key is handled. */
   within?: number;
 }
 
@@ -36,9 +36,9 @@ export interface Result {
 
 export interface ConsumeOptions<Binary extends boolean = false> {
   name: string;
-  /** Stands for records that this process has missed. If it throws, it is called again. */
+  /** Stands for missed records, and for a failed callback of a temporary consumer. If it throws, it is called again. */
   onGap: () => unknown;
-  /** The consumer belongs to its host, and outlasts this process. */
+  /** The consumer belongs to its host, and outlasts this process. It repeats a failed callback. */
   durable?: boolean;
   binary?: Binary;
 }
@@ -53,7 +53,7 @@ export interface WatchOptions<Binary extends boolean = false> {
 
 /** It reconnects, and keeps the process alive, until it is closed, taken over or removed. */
 export interface Consumer {
-  /** False while this process may miss changes. Do not trust a cache then. */
+  /** True only while no wait can have succeeded without this process. Do not trust a cache otherwise. */
   readonly connected: boolean;
   /** The reason why it is not connected, or why a watch has refused the newest values. */
   readonly error: RumorError | undefined;

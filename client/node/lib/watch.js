@@ -2,14 +2,19 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { target } from './http.js';
+import { now } from './lease.js';
 import { content, RumorError } from './results.js';
 import { checkCallback, describe, Handle, Stream } from './stream.js';
 
 /**
+ * @import { IncomingMessage } from 'node:http'
  * @import { Acks } from './acks.js'
  * @import { Json } from './results.js'
  * @import { Watch, WatchOptions } from './types.js'
  */
+
+// A watch without a name gets no lease. It is connected for this time after a request that the daemon has answered.
+const MAX_SILENCE_MS = 20_000;
 
 /**
  * @param {import('./stream.js').Context} context @param {string} prefix @param {WatchOptions<any>} options
@@ -26,14 +31,17 @@ export async function watch(context, prefix, { name, onChange = () => {}, binary
   const stream = new Stream(context, {
     label: `the watch of '${prefix}'`,
     onlyNewestAck: true,
-    open: (connection, process) =>
+    path: `/v1/watches/${name}`,
+    /** @returns {Promise<IncomingMessage>} */
+    open: connection =>
       isNamed
-        ? connection.send('POST', target(`/v1/watches/${name}/keys`, { prefix, process }))
-        : connection.send('GET', target('/v1/keys', { prefix, suffixes: true }), undefined, 'text/event-stream'),
-    acknowledge: (body, failure, process) =>
-      isNamed
-        ? context.http.request('POST', target(`/v1/watches/${name}/ack`, { process, ...failure }), body)
-        : context.http.request('GET', target('/v1/access')), // it shows whether the daemon is in contact with its cluster
+        ? stream.begin(connection, '/keys', { prefix })
+        : noteContact(
+            connection.send('GET', target('/v1/keys', { prefix, suffixes: true }), undefined, 'text/event-stream'),
+          ),
+    poll: isNamed
+      ? undefined
+      : () => noteContact(context.http.request('GET', target('/v1/access')).then(({ response }) => response)),
     handle(line, acks) {
       if ('error' in line) throw new RumorError(line.error, line.code ?? 'unreachable');
       if (line.reset) pending.clear();
@@ -42,6 +50,20 @@ export async function watch(context, prefix, { name, onChange = () => {}, binary
       else if (isNamed ? 'ack' in line : 'cursor' in line || 'cursor_suffix' in line) return apply(line.ack, acks);
     },
   });
+
+  /** @param {Promise<IncomingMessage>} request */
+  async function noteContact(request) {
+    const { lease } = stream;
+    const sent = now();
+    const response = await request;
+    const isCutOff = 'rumor-out-of-contact' in response.headers;
+    lease.until = isCutOff ? 0 : sent + MAX_SILENCE_MS;
+    lease.reason = isCutOff
+      ? 'the daemon is out of contact with its cluster'
+      : `the daemon has not answered for ${MAX_SILENCE_MS / 1000} s`;
+    lease.isAnswered = true;
+    return response;
+  }
 
   /** @param {string} ack @param {Acks} acks */
   async function apply(ack, acks) {
@@ -58,7 +80,7 @@ export async function watch(context, prefix, { name, onChange = () => {}, binary
       stream.report(new RumorError(`the new values are refused: ${failure.reason}`, 'failed', { cause }));
     }
     if (isNamed) acks.add(ack, failure);
-    stream.isCurrent = visible !== undefined;
+    stream.isReady = stream.isCurrent = visible !== undefined;
     stream.changed();
   }
 

@@ -1,14 +1,19 @@
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { Rumor } from '../lib/client.js';
+import { now } from '../lib/lease.js';
 import { Settings } from '../lib/settings.js';
 import { Token } from '../lib/token.js';
-import { CURRENT, FakeDaemon, until } from './fake-daemon.js';
+import { CURRENT, FakeDaemon, TRICKLE, until } from './fake-daemon.js';
 
 const LOCAL_TOKEN = `bearer secret\nserver ${'A'.repeat(43)}\nnode 127.0.0.1:`;
 const options = { name: 'c', onGap() {} };
@@ -195,6 +200,53 @@ test('a proxy may remove the release', async () => {
   assert.equal(await rumor.get('key'), undefined);
 });
 
+test('text of other hosts stays text', async () => {
+  const [text, shown] = ['a\n\x1b[2J\x9b\u202e\u2028ü', 'a\\n\\u001b[2J\\u009b\\u202e\\u2028ü'];
+  const consumers = [{ host: 'n2', name: 'c', state: 'removed', description: text }];
+  daemon.answers = [
+    [424, { id: 'n1~a/7', handled: false, hosts: 1, handled_hosts: 0, consumers }],
+    [403, { code: 'denied', detail: text }],
+  ];
+  const message = `n1~a/7 is stored, but handled on 0 of 1 hosts: n2 c ${shown}`;
+  await assert.rejects(rumor.broadcast('news', '', { wait: 'handled' }), { message });
+  await assert.rejects(rumor.broadcast('news', ''), { message: shown });
+});
+
+// The timeout of the client is 60 s, so only `within` can end the calls in these tests in time.
+test('within ends a call to a daemon that trickles', { timeout: 40_000 }, async () => {
+  daemon.answers = [TRICKLE, TRICKLE, [201, { id: 'n1~a/7' }], TRICKLE];
+  await assert.rejects(rumor.broadcast('news', '', { wait: 'handled' }), { code: 'outcome_unknown' });
+  for (const code of ['outcome_unknown', 'not_reached']) {
+    await assert.rejects(rumor.set('key', 'value', { wait: 'handled', within: 2000 }), { code });
+  }
+  assert.ok(parseInt(daemon.requests[3].query.get('within') ?? '') <= 2000);
+});
+
+test(
+  'within ends a handshake and the wait for one, but not those of other calls',
+  { timeout: 40_000 },
+  async context => {
+    /** @type {import('node:net').Socket[]} */
+    const sockets = [];
+    const hung = createServer(socket => sockets.push(socket)).listen(0, '127.0.0.1');
+    context.after(() => hung.close());
+    await once(hung, 'listening');
+    const { port } = /** @type {import('node:net').AddressInfo} */ (hung.address());
+    rumor = new Rumor({ url: `https://127.0.0.1:${port}`, timeout: 60_000 });
+    /** @type {number[]} */
+    const ended = [];
+    const calls = [100, 50_000, 50_001, 1].map(within =>
+      assert
+        .rejects(rumor.delete('key', { wait: 'all', within }), { code: 'unreachable' })
+        .then(() => ended.push(within)),
+    );
+    await until(() => ended.length >= 2 && sockets.length === 3);
+    assert.deepEqual(ended.sort(), [1, 100]);
+    sockets.forEach(each => each.destroy());
+    await Promise.all(calls);
+  },
+);
+
 test('checks a write before it is sent', async () => {
   // @ts-expect-error: JavaScript can pass it
   await assert.rejects(rumor.set('key', undefined), TypeError);
@@ -223,16 +275,45 @@ test('sends no sign of life before it has the id of its process', async () => {
   );
 });
 
-test('fails a record and continues', async () => {
+test('a failed record is followed by onGap', async () => {
+  /** @type {unknown[]} */
+  const calls = [];
+  const onGap = () => calls.push(['gap', consumer.connected]) === 1 && AbortSignal.abort().throwIfAborted();
+  /** @type {import('../lib/types.js').Consumer} */
+  const consumer = await rumor.consume('news', async payload => calls.push(BigInt(payload)), { name: 'c', onGap });
+  await until(() => consumer.connected);
   const binary = { id: '2', topic: 'news', payload_base64: '/w==', ack: '2' };
-  daemon.firstLines = [CURRENT, record(), binary, record('3', '3')];
-  await rumor.consume('news', async payload => BigInt(payload), options);
+  (await daemon.nextStream()).send(record(), binary, record('3', '3'));
   await until(() => daemon.acks.length === 3);
   assert.deepEqual(daemon.acks, [
     ['1', 'failed'],
     ['2', 'failed'],
     ['3', null],
   ]);
+  assert.deepEqual(calls, [...Array(3).fill(['gap', false]), 3n]);
+  assert.deepEqual([consumer.connected, consumer.error, daemon.streams], [true, undefined, []]);
+});
+
+test('a durable consumer repeats a failed record with growing pauses', async () => {
+  /** @type {number[]} */
+  const times = [];
+  daemon.firstLines = [CURRENT, record(), record('2')];
+  const callback = () => times.push(performance.now()) <= 2 && AbortSignal.abort().throwIfAborted();
+  await rumor.consume('news', callback, { name: 'c', onGap: assert.fail, durable: true });
+  for (const outcome of ['retrying', 'retrying', null]) {
+    const [ids, actual] = await daemon.nextAck();
+    assert.deepEqual([ids[0], actual], ['1', outcome]);
+  }
+  assert.ok(times[2] - times[1] > 1900);
+});
+
+test('a record that always fails prevents neither start nor close', async () => {
+  daemon.firstLines = [record(), CURRENT];
+  const consumer = await rumor.consume('news', payload => BigInt(payload), { ...options, durable: true });
+  assert.equal(consumer.connected, false);
+  assert.match(String(consumer.error), /SyntaxError/);
+  await consumer.close();
+  assert.deepEqual([daemon.acks[0], daemon.ended], [['1', 'retrying'], [['process-1', true]]]);
 });
 
 test('a forgotten process is connected only after onGap', async () => {
@@ -240,51 +321,146 @@ test('a forgotten process is connected only after onGap', async () => {
   const consumer = await rumor.consume('news', String, { name: 'c', onGap: () => assert.equal(++calls, 2) });
   daemon.firstLines = ['', '', record()];
   (await daemon.nextStream()).end();
+  const stream = await daemon.nextStream();
+  assert.deepEqual([await daemon.nextAck(), consumer.connected], [['1', null], false]);
+  stream.send({ gap: {}, ack: 'gap' });
   for (const outcome of ['retrying', null]) {
-    const stream = await daemon.nextStream();
-    assert.deepEqual([await daemon.nextAck(), consumer.connected], [['1', null], false]);
-    stream.send({ gap: {}, ack: 'gap' });
-    assert.deepEqual(await daemon.nextAck(), ['gap', outcome]);
-    assert.equal(consumer.connected, false);
-    if (!outcome) stream.send(CURRENT);
+    assert.deepEqual([await daemon.nextAck(), consumer.connected], [['gap', outcome], false]);
   }
+  stream.send(CURRENT);
   await until(() => consumer.connected);
   assert.ok(daemon.requests.slice(1).every(each => each.query.get('process') === 'process-1'));
 });
 
-test('a failed onGap outweighs the word of the daemon', async () => {
-  let calls = 0;
-  const consumer = await rumor.consume('news', String, { name: 'c', onGap: () => assert.equal(++calls, 2) });
+test('a failed onGap outlasts the connection', async () => {
+  /** @type {string[]} */
+  const calls = [];
+  const onGap = () => calls.push('gap') && assert.ok(daemon.streams.length);
+  const consumer = await rumor.consume('news', payload => calls.push(payload), { name: 'c', onGap });
   daemon.firstLines = [CURRENT, record()];
-  (await daemon.nextStream()).send({ gap: {}, ack: 'gap' });
-  assert.deepEqual(await daemon.nextAck(), ['gap', 'retrying']);
-  assert.deepEqual([await daemon.nextAck(), consumer.connected], [['1', null], false]);
-  (await daemon.nextStream()).send({ gap: {}, ack: 'gap' });
-  await until(() => consumer.connected);
+  daemon.answersToIds = [[0, '']];
+  const stream = await daemon.nextStream();
+  stream.send({ gap: {}, ack: 'gap' });
+  assert.deepEqual([await daemon.nextAck(), consumer.connected], [['gap', 'retrying'], false]);
+  stream.end();
+  assert.deepEqual(await daemon.nextAck(), ['1', null]);
+  assert.deepEqual([calls.slice(-3), consumer.error?.code === 'failed'], [['gap', 'gap', 'text'], false]);
 });
 
-test('is cut off by silence and with its daemon', async context => {
+test('is connected only until the time that the daemon states', async context => {
+  daemon.grants = false;
+  daemon.firstLines = [CURRENT, { no_lease: 'no\nmajority' }];
   const consumer = await rumor.consume('news', String, options);
-  assert.ok(consumer.connected);
+  await until(() => consumer.error?.message === 'no lease: no\\nmajority');
+  assert.deepEqual([consumer.connected, daemon.requests[0].query.get('pid')], [false, String(process.pid)]);
+  (await daemon.nextStream()).send({ current_until: now() + 600_000 }, { no_lease: 'a minority' }, record());
+  await daemon.nextAck();
+  assert.deepEqual([consumer.connected, consumer.error], [true, undefined]);
+  const afterSuspension = Date.now() + 601_000;
+  context.mock.method(Date, 'now', () => afterSuspension);
+  assert.deepEqual([consumer.connected, consumer.error?.message], [false, 'no lease: a minority']);
+});
+
+test('a wall clock that is set back does not prolong a lease', context => {
+  const [before, wall, monotonic] = [now(), Date.now(), performance.now()];
+  context.mock.method(Date, 'now', () => wall - 3_600_000);
+  context.mock.method(performance, 'now', () => monotonic + 6001);
+  assert.ok(now() >= before + 6000);
+});
+
+test('a lease ends with its stream', async () => {
+  const consumer = await rumor.consume('news', String, options);
+  await until(() => consumer.connected);
+  daemon.grants = false;
+  daemon.firstLines = [CURRENT, record()];
+  (await daemon.nextStream()).end();
+  await daemon.nextAck();
+  assert.deepEqual([consumer.connected, daemon.ended], [false, []]);
+});
+
+test('a lease waits for the values before it', async () => {
+  let mayEnd = false;
+  daemon.grants = false;
+  daemon.firstLines = [{ reset: true }, { ack: '1' }];
+  const flags = await rumor.watch('f/', { name: 'w', onChange: values => until(() => !values.size || mayEnd) });
+  (await daemon.nextStream()).send({ key: 'f/a', value: '1' }, { ack: '2' }, { current_until: now() + 600_000 });
+  const count = daemon.requests.length;
+  await until(() => daemon.requests.slice(count).some(each => each.query.has('time')));
+  assert.equal(flags.connected, false);
+  mayEnd = true;
+  await until(() => flags.connected);
+});
+
+test('asks for leases in a steady flow of acknowledgements', async () => {
+  await rumor.consume('news', String, options);
+  const stream = await daemon.nextStream();
+  const times = () => daemon.requests.flatMap(each => each.query.getAll('time')).map(Number);
+  await until(() => (stream.send(record()), times().length >= 3));
+  assert.ok(times()[2] - times()[1] > 1900);
+});
+
+test('a watch without a name depends on the contact of its daemon', async context => {
+  daemon.firstLines = [{ cursor: '1' }];
+  const flags = await rumor.watch('f/');
+  await until(() => flags.connected);
   const later = performance.now() + 21_000;
   const clock = context.mock.method(performance, 'now', () => later);
-  assert.equal(consumer.connected, false);
+  assert.equal(flags.connected, false);
   clock.mock.restore();
   daemon.headers = { 'rumor-out-of-contact': '5' };
-  (await daemon.nextStream()).send(record());
-  await until(() => !consumer.connected);
-  assert.match(String(consumer.error), /out of contact/);
+  await until(() => /out of contact/.test(String(flags.error)));
+  assert.equal(flags.connected, false);
+});
+
+test('close ends the process before its stream', async () => {
+  await (await rumor.consume('news', String, options)).close();
+  assert.deepEqual(daemon.ended, [['process-1', true]]);
+});
+
+test('a failed start ends the process', async () => {
+  daemon.firstLines = [{ error: 'removed', code: 'condition_failed' }];
+  await assert.rejects(rumor.consume('news', String, options), { code: 'condition_failed' });
+  await until(() => daemon.ended.length);
+});
+
+test('an exit without close ends the process', async () => {
+  for (const end of ['process.exit(1)', 'throw new Error()']) {
+    const program = `
+      import { Rumor } from '${new URL('../lib/client.js', import.meta.url)}';
+      await new Rumor({ url: '${daemon.url}', timeout: 60_000 }).consume('news', String, { name: 'c', onGap() {} });
+      ${end}`;
+    const run = promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], { env: process.env });
+    await assert.rejects(run, { code: 1 });
+    assert.equal((await until(() => daemon.ended.shift()))[0], 'process-1');
+  }
+});
+
+test('keeps calling without a readable token, also during a callback', async () => {
+  let mayEnd = false;
+  const anonymousCalls = () =>
+    daemon.requests.filter(each => !each.authorization).map(each => each.query.get('process'));
+  writeFileSync(tokenFile, 'bearer valid\n');
+  rumor = new Rumor({ url: daemon.url, tokenFile, timeout: 60_000, logger: { warn() {} } });
+  daemon.firstLines = [CURRENT, record()];
+  const consumer = await rumor.consume('news', () => until(() => mayEnd), options);
+  rmSync(tokenFile);
+  await until(() => anonymousCalls().length);
+  (await daemon.nextStream()).end();
+  mayEnd = true;
+  await until(() => anonymousCalls().length >= 3);
+  assert.deepEqual([[...new Set(anonymousCalls())], consumer.connected], [['process-1'], false]);
 });
 
 test('a refused acknowledgement does not hide a takeover', async () => {
   const consumer = await rumor.consume('news', String, { ...options, durable: true });
-  daemon.answers = [[404, { code: 'not_known', detail: 'no such process' }]];
+  daemon.answersToIds = [[404, { code: 'not_known', detail: 'no such process' }]];
   const stream = await daemon.nextStream();
   stream.send(record());
-  await until(() => consumer.error);
+  await until(() => consumer.error?.code === 'not_known');
   stream.send({ error: 'taken over', code: 'condition_failed' });
   await until(() => consumer.error?.code === 'condition_failed');
-  assert.deepEqual(daemon.streams, []);
+  await until(() => daemon.ended.length);
+  assert.deepEqual([daemon.streams, daemon.ended.length], [[], 1]);
 });
 
 test('keeps its connection open until it has another', async () => {

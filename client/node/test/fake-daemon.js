@@ -6,6 +6,8 @@ import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 
 export const CURRENT = { current: true };
+/** @type {[number, unknown]} An answer whose body never ends, although a byte arrives every 50 ms. */
+export const TRICKLE = [-1, ''];
 
 /** @template T @param {() => T} condition @returns {Promise<NonNullable<T>>} */
 export async function until(condition) {
@@ -22,6 +24,8 @@ export class FakeDaemon {
   requests = [];
   /** @type {[number, unknown][]} The status and the body for each next request that is no stream. 0 closes the connection. */
   answers = [];
+  /** @type {[number, unknown][]} The same for acknowledgements with ids. A sign of life must not take them. */
+  answersToIds = [];
   /** @type {[string, string | null][]} */
   acks = [];
   /** @type {unknown[]} */
@@ -29,6 +33,12 @@ export class FakeDaemon {
   /** @type {{ send(...lines: unknown[]): void, end(): void, isOpen(): boolean }[]} */
   streams = [];
   streamDelay = 0;
+  /** Whether each request with a time gets a lease, which outlasts the test. */
+  grants = true;
+  /** @type {[string, boolean][]} The ended processes, and whether the newest stream was still open. */
+  ended = [];
+  /** @type {FakeDaemon['streams'][0] | undefined} */
+  #newest;
   /** @type {Record<string, string>} */
   headers = { 'rumor-release': '0.8' };
 
@@ -38,17 +48,31 @@ export class FakeDaemon {
     this.requests.push({ query, body, authorization: request.headers.authorization, port: request.socket.remotePort });
     if (/\/(records|keys)$/.test(pathname)) {
       await setTimeout(this.streamDelay);
-      response.writeHead(200, { 'rumor-process': 'process-1' });
+      response.writeHead(200, pathname === '/v1/keys' ? {} : { 'rumor-process': 'process-1' });
       /** @param {unknown[]} lines */
-      const send = (...lines) => response.write(lines.map(line => `${line && JSON.stringify(line)}\n`).join(''));
+      const send = (...lines) =>
+        response.writableEnded || response.write(lines.map(line => `${line && JSON.stringify(line)}\n`).join(''));
       send(...this.firstLines);
-      return this.streams.push({ send, end: () => response.end(), isOpen: () => !response.destroyed });
+      this.streams.push((this.#newest = { send, end: () => response.end(), isOpen: () => !request.socket.destroyed }));
+      return this.#grant(query);
     }
-    const [status, answer] = this.answers.shift() ?? [200, { id: 'n1~a/1' }];
+    if (pathname.startsWith('/v1/processes/')) this.ended.push([pathname.split('/')[3], !!this.#newest?.isOpen()]);
+    const hasIds = pathname.endsWith('/ack') && body;
+    if (hasIds) this.acks.push([body, query.get('outcome')]);
+    const [status, answer] = (hasIds ? this.answersToIds : this.answers).shift() ?? [200, { id: 'n1~a/1' }];
     if (!status) return response.destroy();
+    if (status === TRICKLE[0]) {
+      for (; !response.destroyed; await setTimeout(50)) response.write(' ');
+      return;
+    }
     response.writeHead(status, this.headers).end(typeof answer === 'string' ? answer : JSON.stringify(answer));
-    if (pathname.endsWith('/ack') && body) this.acks.push([body, query.get('outcome')]);
+    this.#grant(query);
   });
+
+  /** @param {URLSearchParams} query */
+  #grant(query) {
+    if (this.grants && query.has('time')) this.#newest?.send({ current_until: Number(query.get('time')) + 600_000 });
+  }
 
   async start() {
     await once(this.#server.listen(0, '127.0.0.1'), 'listening');

@@ -40,6 +40,8 @@ if (cluster.isPrimary) {
   cluster.on('exit', () => setTimeout(() => cluster.fork({ PORT: port }), 100));
   cluster.once('listening', () => console.log(String(port)));
 } else {
+  // A worker that a signal ends delays waits until its lease has expired. One that exits does not.
+  for (const signal of ['SIGTERM', 'SIGINT']) process.once(signal, () => process.exit());
   const rumor = new Rumor();
   const purge = await rumor.consume('cache.*', path => cache.delete(path), {
     onGap: () => cache.clear(),
