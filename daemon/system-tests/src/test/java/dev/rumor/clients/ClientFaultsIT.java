@@ -5,7 +5,9 @@ import static dev.rumor.clients.Driver.GAP;
 import static dev.rumor.clients.Driver.failure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
@@ -30,6 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What each client does when its daemon, its network, its token or its own process fails.
 @Tag("workers")
 class ClientFaultsIT extends ClientScenarios {
+
+    /// Longer than a lease.
+    private static final Duration LAPSE = Duration.ofSeconds(8);
 
     /// A small log, so that a scenario can fill it.
     @Override
@@ -180,43 +185,106 @@ class ClientFaultsIT extends ClientScenarios {
         });
     }
 
-    /// Both halves take the 30 seconds after which a daemon forgets a silent process.
     @Test
-    void aStoppedProcessGetsAGapAndABusyOneDoesNot() {
+    void aStoppedProcessFailsWaitsAndIsNotConnectedUntilItHasCaughtUp() {
+        assumeTrue(hasLeases());
         inEachLanguage(language -> {
-            Driver busy = start(language, n1);
+            Driver sender = start(language, n1);
             Driver stopped = start(language, n2);
-            Handle slow = busy.consume();
-            Handle idle = busy.watch();
+            sender.consume();
+            sender.watch();
             Handle purge = stopped.consume();
             Handle flags = stopped.watch();
-            busy.broadcast("hold", Until.STORED);
-            stopped.release();
-            busy.set("flag", "on", Until.HANDLED);
-            List.of(slow, purge)
-                    .forEach(each ->
-                            each.eventually(state -> assertThat(state.calls()).contains("hold")));
+            sender.set("flag", "on", Until.HANDLED);
+            List.of(purge, flags).forEach(each -> each.awaitConnected(true));
 
-            // The margin lets the busy process also exceed the 30 seconds.
-            await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
             stopped.signal("STOP");
-            await().untilAsserted(() -> assertThat(consumers(n2, stopped)).isEmpty());
-            List.of(slow, idle).forEach(each -> each.awaitConnected(true));
-            busy.release();
-            assertThat(busy.broadcast("/missed", Until.HANDLED).hosts()).isEqualTo(1);
-            assertThat(busy.set("flag", "off", Until.HANDLED).hosts()).isEqualTo(1);
-            assertThat(slow.state().calls()).containsExactly("hold", "/missed");
-            busy.broadcast("/also missed", Until.ALL);
+            try {
+                await().pollDelay(LAPSE).until(() -> true);
+                sender.broadcast("/missed", Until.ALL);
+                sender.set("flag", "off", Until.ALL);
+                Until brief = Until.briefly("handled");
+                await().untilAsserted(() -> assertThat(List.of(
+                                failure("wait", () -> sender.broadcast("/missed", brief)),
+                                failure("wait", () -> sender.set("flag", "off", brief))))
+                        .allSatisfy(message -> assertThat(message).contains("n2", String.valueOf(stopped.pid()))));
+            } finally {
+                stopped.signal("CONT");
+            }
 
-            // From its first moment, the process must not claim to be connected with outdated data. The Java client
-            // knows its position, so it gets the records themselves while the log has them.
-            stopped.signal("CONT");
+            // From its first moment, the process must not claim to be connected with outdated data.
             assertThat(await().until(purge::state, HandleState::connected).calls())
-                    .containsAnyOf(language == Language.JAVA ? "/missed" : GAP, GAP);
+                    .containsOnly("/missed");
             assertThat(await().until(flags::state, HandleState::connected).values())
                     .isEqualTo(Map.of("flag", "off"));
-            assertThat(busy.broadcast("/b", Until.HANDLED).hosts()).isEqualTo(2);
-            assertThat(purge.state().calls()).endsWith("/b");
+            assertThat(sender.broadcast("/b", Until.HANDLED).hosts()).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void aBusyConsumerLosesItsLeaseButNoRecord() {
+        assumeTrue(hasLeases());
+        inEachLanguage(language -> {
+            Driver app = start(language, n1);
+            Handle slow = app.consume();
+            Handle idle = app.watch();
+            slow.awaitConnected(true);
+            app.broadcast("hold", Until.STORED);
+            slow.awaitConnected(false);
+            idle.awaitConnected(true);
+
+            app.release();
+            slow.awaitConnected(true);
+            app.broadcast("/next", Until.HANDLED);
+            assertThat(slow.state().calls()).containsExactly("hold", "/next");
+        });
+    }
+
+    /// The timeout of the client is that of the test, so only `within` can end the call.
+    @Test
+    void withinEndsACallToADaemonThatHangs() {
+        assumeTrue(hasLeases());
+        inEachLanguage(language -> {
+            Driver app = start(language, n2);
+            app.broadcast("/a", Until.ALL);
+            together(() -> n2.signal("STOP"));
+            try {
+                // A client whose connection was idle for too long needs a new one, and then sends nothing.
+                assertThatExceptionOfType(Driver.ClientFailure.class)
+                        .isThrownBy(() -> app.broadcast("/b", Until.briefly("handled")))
+                        .satisfies(failure -> assertThat(failure.code).isIn("outcome_unknown", "unreachable"));
+            } finally {
+                together(() -> n2.signal("CONT"));
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aProcessWithARevokedTokenStillCounts(boolean isReadable) {
+        assumeTrue(hasLeases());
+        inEachLanguage(language -> {
+            Driver sender = start(language, n1);
+            Path token = hosts.directory.resolve(sender.name + ".token");
+            Map<String, String> environment = hosts.environment(n1);
+            environment.put("RUMOR_TOKEN_FILE", token.toString());
+            hosts.grant(sender.name, token);
+            Driver app = start(language, environment, TestTimeout.LIMIT);
+            List<Handle> handles = List.of(app.consume(), app.watch());
+            sender.consume();
+            sender.watch();
+
+            if (!isReadable) {
+                assertThat(token.toFile().delete()).isTrue();
+            }
+            hosts.revoke(sender.name);
+            handles.forEach(each -> each.awaitConnected(false));
+            await().pollDelay(LAPSE.multipliedBy(2)).until(() -> true);
+            Until until = new Until("handled", Duration.ofSeconds(3));
+            assertThat(List.of(
+                            failure("wait", () -> sender.broadcast("/a", until)),
+                            failure("wait", () -> sender.set("flag", "on", until))))
+                    .allSatisfy(message -> assertThat(message).contains(String.valueOf(app.pid())));
         });
     }
 

@@ -1,12 +1,14 @@
 package dev.rumor.clients;
 
 import static dev.rumor.clients.AppHosts.call;
+import static dev.rumor.clients.Driver.GAP;
 import static dev.rumor.clients.Driver.failure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.KeyChange;
@@ -30,6 +32,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -174,7 +177,7 @@ class ClientOperationsIT extends ClientScenarios {
     }
 
     @Test
-    void aCallbackThatThrowsFailsOnlyItsRecord() {
+    void aCallbackThatThrowsFailsItsRecordAndIsFollowedByAGap() {
         inEachLanguage(language -> {
             Driver app = start(language, n1);
             Handle purge = start(language, n2).consume();
@@ -195,7 +198,30 @@ class ClientOperationsIT extends ClientScenarios {
                             .map(id -> call(n1, client -> client.handling(id)).isHandled()))
                     .containsExactly(true, false, true);
             assertThat(purge.state().calls())
-                    .containsExactly("bad ü &#", tooLong, "/a", "bad", "/b", "/c", "bad", "/d", "/e");
+                    .isEqualTo(expectedCalls(
+                            "bad ü &#", GAP, tooLong, GAP, "/a", "bad", GAP, "/b", "/c", "bad", GAP, "/d", "/e"));
+        });
+    }
+
+    /// @param calls with the gaps that follow failed callbacks
+    private List<String> expectedCalls(String... calls) {
+        return Stream.of(calls).filter(each -> hasLeases() || !each.equals(GAP)).toList();
+    }
+
+    @Test
+    void aDurableConsumerRepeatsACallbackThatThrows() {
+        assumeTrue(hasLeases());
+        inEachLanguage(language -> {
+            Driver app = start(language, n1);
+            Handle purge = app.consume("durable", true);
+            app.batch(List.of("bad", "/next"), Until.STORED);
+            purge.eventually(state -> assertThat(state.calls()).hasSizeGreaterThan(2));
+            assertThat(purge.state().calls()).containsOnly("bad");
+            purge.awaitConnected(false);
+
+            // The record has not got its outcome, so the next process gets it too.
+            Handle next = start(language, n1).consume("durable", true);
+            next.eventually(state -> assertThat(state.calls()).contains("bad"));
         });
     }
 
@@ -324,7 +350,7 @@ class ClientOperationsIT extends ClientScenarios {
             await().untilAsserted(() -> assertThat(
                             failure("wait", () -> app.set("raw", "hex:ff", Until.briefly("handled"))))
                     .contains("n1", "UTF-8"));
-            assertThat(purge.state().calls()).isEmpty();
+            purge.eventually(state -> assertThat(state.calls()).isEqualTo(expectedCalls(GAP)));
             assertThat(flags.state().values()).isEmpty();
             assertThat(failure("invalid", () -> app.get("raw"))).contains("UTF-8");
             assertThat(failure("invalid", app::list)).contains("UTF-8");

@@ -48,6 +48,11 @@ abstract class ClientScenarios {
         return Clients.CURRENT;
     }
 
+    /// The clients of the last release have no leases and no deadlines, and ignore a failed callback.
+    boolean hasLeases() {
+        return clients.equals(Clients.CURRENT);
+    }
+
     @BeforeAll
     void startDaemons(@TempDir Path directory) throws IOException {
         clients = clients(directory);

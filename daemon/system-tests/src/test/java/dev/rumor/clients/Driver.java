@@ -251,6 +251,10 @@ final class Driver implements AutoCloseable {
         }
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     /// @param signal without SIG
     void signal(String signal) {
         try {
