@@ -140,7 +140,7 @@ export class Stream {
     return this.#session && this.#process ? { source, process: this.#process } : undefined;
   }
 
-  /** The daemon counts a process that it refuses, but only if a request with its id arrives. @param {RumorError} error */
+  /** The daemon counts a process that it refuses, but only if its id arrives. @param {RumorError} error */
   async #stayCounted(error) {
     const mayBeUnheard = ['denied', 'unreachable', 'outcome_unknown'].includes(error.code);
     if (!mayBeUnheard || !this.#process || performance.now() < this.#nextAnonymousCall) return;

@@ -22,7 +22,7 @@ export type Content<Binary extends boolean> = Binary extends true ? Buffer : str
 export interface WaitOptions {
   /** A write whose wait is not reached rejects with a WaitError. */
   wait?: 'majority' | 'all' | 'handled' | number;
-  /** The call ends at most a second later, even if the daemon hangs. Default: 5,000, or 60,000 until a key is handled. */
+  /** The call ends at most a second later. Default: 5,000, or 60,000 until a key is handled. */
   within?: number;
 }
 
