@@ -12,7 +12,7 @@ import javax.net.ssl.SSLException;
 ///
 /// 1. The connecting side sends its role in one byte, and 32 random bytes.
 /// 2. The node sends 32 random bytes, and its proofs.
-/// 3. The connecting side checks the node, and sends its own proofs.
+/// 3. The connecting side checks the node, and sends its own proofs. A client can put the id of a process before them.
 /// 4. The node sends an empty message, or the reason for its refusal in UTF-8.
 ///
 /// A proof is a signature over the role, both random values and both TLS certificates. A man in the middle has
@@ -92,6 +92,23 @@ public final class Handshake {
                 ByteBuffer.allocate(Short.BYTES + size).putShort((short) size).put(start);
         proofs.forEach(each -> frame.put(each.encode()));
         return frame.array();
+    }
+
+    /// The start of a client's third message. A consumer or a watch runs on after a refusal, so the node must still
+    /// count it. The id grants no right, and only a trusted node receives it.
+    ///
+    /// @param process 0 for none
+    public static byte[] encodeProcess(long process) {
+        return process == 0
+                ? new byte[0]
+                : ByteBuffer.allocate(Long.BYTES).putLong(process).array();
+    }
+
+    /// Returns the id in a client's third message; 0 if it has none.
+    public static long decodeProcess(byte[] message) {
+        return message.length % PROOF_BYTES == Long.BYTES
+                ? ByteBuffer.wrap(message).getLong()
+                : 0;
     }
 
     /// Decodes the proofs from this position to the end of the message.

@@ -79,11 +79,12 @@ public final class Authentication {
     }
 
     private void answerProofs(byte[] message) throws SSLException {
-        identity = identify(greeting[0], Handshake.proofs(message, 0));
+        long process = greeting[0] == Handshake.CLIENT ? Handshake.decodeProcess(message) : 0;
+        identity = identify(greeting[0], Handshake.proofs(message, process == 0 ? 0 : Long.BYTES));
         Optional<String> refusal = security.refusal(identity);
         send.accept(Handshake.frame(Encoding.utf8(refusal.orElse("")), List.of()));
         if (refusal.isPresent()) {
-            throw new SSLException(refusal.get());
+            throw new RefusalException(refusal.get(), process);
         }
     }
 

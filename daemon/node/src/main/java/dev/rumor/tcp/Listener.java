@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 
 /// Accepts the connections of peers and clients.
@@ -37,10 +38,13 @@ final class Listener {
     private static final int MAX_ACCEPTED_PER_ITERATION = PendingConnections.MAX_PENDING / 2;
 
     private final Channels channels;
+    private final LongConsumer refusedProcesses;
     private final List<Channel> servers = new ArrayList<>();
 
-    Listener(Channels channels) {
+    /// @param refusedProcesses receives the ids that clients with refused credentials have stated
+    Listener(Channels channels, LongConsumer refusedProcesses) {
         this.channels = channels;
+        this.refusedProcesses = refusedProcesses;
     }
 
     /// Binds the port. Connections wait in the backlog until [#startAccepting].
@@ -97,7 +101,8 @@ final class Listener {
     private void detectProtocol(
             Channel channel, NodeSecurity security, Consumer<Channel> peers, Consumer<Channel> clients) {
         channel.pipeline()
-                .addLast(new ProtocolDetector(security, channels::dataReceived, peers, clients, channels.drops()));
+                .addLast(new ProtocolDetector(
+                        security, channels::dataReceived, peers, clients, refusedProcesses, channels.drops()));
     }
 
     private void add(Channel server) {

@@ -7,6 +7,7 @@ import dev.rumor.net.Sockets;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.security.Identity;
 import dev.rumor.security.NodeSecurity;
+import dev.rumor.security.RefusalException;
 import dev.rumor.tcp.channel.AuthenticationHandler;
 import dev.rumor.tcp.channel.Channels;
 import dev.rumor.tcp.channel.HandshakeThread;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import javax.net.ssl.SSLException;
 
 /// Determines from the first four bytes of an accepted connection whether it belongs to a peer or a client, and
@@ -58,6 +60,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     private final Consumer<Channel> onPreface;
     private final Consumer<Channel> peers;
     private final Consumer<Channel> clients;
+    private final LongConsumer refusedProcesses;
     private final DropCounter drops;
     private boolean refused;
 
@@ -68,11 +71,13 @@ final class ProtocolDetector extends ByteToMessageDecoder {
             Consumer<Channel> onPreface,
             Consumer<Channel> peers,
             Consumer<Channel> clients,
+            LongConsumer refusedProcesses,
             DropCounter drops) {
         this.security = security;
         this.onPreface = onPreface;
         this.peers = peers;
         this.clients = clients;
+        this.refusedProcesses = refusedProcesses;
         this.drops = drops;
     }
 
@@ -90,7 +95,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
             onPreface.accept(context.channel());
             AuthenticationHandler.addTo(
                     context.channel(), security, true, HandshakeThread.ofAccepted(context.channel()));
-            pipeline.addLast(new ProtocolDetector(null, onPreface, peers, clients, drops));
+            pipeline.addLast(new ProtocolDetector(null, onPreface, peers, clients, refusedProcesses, drops));
             pipeline.remove(this); // passes the first bytes to the next handler
             return;
         }
@@ -157,6 +162,9 @@ final class ProtocolDetector extends ByteToMessageDecoder {
             drops.add(
                     DropReason.AUTHENTICATION_FAILED,
                     "refused " + Sockets.text(context.channel().remoteAddress()) + ": " + Sockets.tlsReason(cause));
+        }
+        if (cause instanceof RefusalException refusal && refusal.process() != 0) {
+            refusedProcesses.accept(refusal.process());
         }
         refused = true;
         context.close();

@@ -157,7 +157,8 @@ public final class TcpHost implements FeatureHost {
                 new PeerManager.Options(options.name(), options.cluster(), options.seeds(), options.security(), log);
         var forPeers = new NodeForPeers(this, () -> keys, () -> lifecycle.finishStopIfDisconnected());
         var peers = new PeerManager(forPeers, ofPeers, channels, accepted, peerConnections);
-        return new HostConnections(new Listener(accepted), channels, accepted, peers, peerConnections, clients);
+        return new HostConnections(
+                new Listener(accepted, clients::refused), channels, accepted, peers, peerConnections, clients);
     }
 
     /// Binds the port, creates the node and opens the store. Returns the saved state.

@@ -36,7 +36,7 @@ class ListenerTest {
     private final EventLoop loop = loops.next();
     private final Channels channels = new Channels(
             loop, loops.transport, new DropCounter(new RateLimitedLog(message -> {}, System::nanoTime)), null);
-    private final Listener listener = new Listener(channels);
+    private final Listener listener = new Listener(channels, _ -> {});
     private final List<Socket> sockets = new ArrayList<>();
 
     @AfterEach

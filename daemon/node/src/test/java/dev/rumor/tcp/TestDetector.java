@@ -12,6 +12,6 @@ public final class TestDetector {
 
     public static ChannelHandler withoutSecurity(
             Consumer<Channel> peers, Consumer<Channel> clients, DropCounter drops) {
-        return new ProtocolDetector(null, any -> {}, peers, clients, drops);
+        return new ProtocolDetector(null, any -> {}, peers, clients, any -> {}, drops);
     }
 }

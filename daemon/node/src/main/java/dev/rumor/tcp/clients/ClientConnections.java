@@ -117,6 +117,11 @@ public final class ClientConnections implements ClientTransport {
                 limits.size(), limits.bufferedBytes(), unanswered, channels.maxUnsentBytes(), channels.pendingCount());
     }
 
+    /// See [NodeApi#processRefused].
+    public void refused(long process) {
+        node.get().processRefused(process);
+    }
+
     public void accepted(Channel channel) {
         limits.makeRoomFor(channel);
         if (limits.isFull()) {

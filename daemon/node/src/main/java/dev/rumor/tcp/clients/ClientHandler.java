@@ -97,6 +97,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private final RolloutHandler rollouts;
     private final JobHandler jobs;
     private final ConsumerHandler consumer = new ConsumerHandler();
+    private final LeaseHandler leases;
     private final ClientTransport transport;
     private final FairQueue readQueue;
     private final Framing.Decoder framing;
@@ -173,6 +174,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         this.services = new ServiceHandler(session, this::post);
         this.rollouts = new RolloutHandler(session);
         this.jobs = new JobHandler(session);
+        this.leases = new LeaseHandler(node, session.consumers(), this::post, this::reply);
         this.transport = transport;
         this.readQueue = readQueue;
         this.totalUnansweredBytes = totalUnansweredBytes;
@@ -285,6 +287,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Signal signal -> {
                 runsOn |= signal.reconnects();
                 consumer.signal(signal);
+                signal.timeMillis().ifPresent(time -> leases.renew(id, time, stream != null));
             }
             case Request.Gate report -> rollouts.report(report);
             case Request.Watcher report -> {
@@ -466,6 +469,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private Reply failed(long id, NodeException failure) {
         if (failure.code() == ErrorCode.DENIED) {
             transport.denied(channel, failure.getMessage());
+            leases.denied();
         }
         return Reply.Failed.of(id, failure.code(), failure.getMessage(), failure.index())
                 .with(failure.valueRefusal());
@@ -518,6 +522,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             openRead(read);
         } else if (reads.peek() instanceof Request.Consume consume) {
             consumer.requested();
+            leases.standFor(consume.connection().process());
             open(
                     consume.id(),
                     session.consumers().open(consume.options(), consume.connection()),
@@ -558,6 +563,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void openWatch(Request.Watch watch) {
         long id = watch.id();
         jobs.watch(watch);
+        jobs.process().ifPresent(leases::standFor);
         Runnable open = () -> open(
                 id,
                 rollouts.watch(reader, watch),
@@ -686,6 +692,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         rollouts.endRead();
         jobs.endRead(false);
         consumer.endRead(false);
+        leases.endRead();
         services.endRead();
         endBackup();
         updateReading();
@@ -704,6 +711,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         rollouts.endRead();
         jobs.endRead(isByProgram);
         consumer.endRead(isByProgram);
+        leases.endRead();
         services.endRead();
         endBackup();
         if (opening != null) {

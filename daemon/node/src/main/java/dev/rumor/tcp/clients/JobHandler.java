@@ -1,11 +1,12 @@
 package dev.rumor.tcp.clients;
 
 import dev.rumor.api.Batches;
-import dev.rumor.api.KeyBatch;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.Session;
 import dev.rumor.client.KeyEvent;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.clients.Request;
 import java.util.Optional;
@@ -19,6 +20,7 @@ final class JobHandler {
     private final Session session;
 
     private Optional<JobConnection> connection = Optional.empty();
+    private Optional<ClientProcess> process = Optional.empty();
     private boolean awaitsBatch;
 
     JobHandler(Session session) {
@@ -28,9 +30,15 @@ final class JobHandler {
     /// The first report of a job precedes its watch.
     void report(Request.Watcher report) {
         report.job().ifPresent(job -> {
+            process = Optional.of(report.process());
             connection = connection.or(() -> session.jobs().connect(report.name()));
             connection.ifPresent(open -> open.report(job, report.process(), report.problem()));
         });
+    }
+
+    /// Also present if the client may not have a job.
+    Optional<ClientProcess> process() {
+        return process;
     }
 
     /// A job that cannot run is no gate.
@@ -75,6 +83,7 @@ final class JobHandler {
     private void close(String reason, boolean isByProgram) {
         connection.ifPresent(open -> open.close(reason, isByProgram));
         connection = Optional.empty();
+        process = Optional.empty();
         awaitsBatch = false;
     }
 }

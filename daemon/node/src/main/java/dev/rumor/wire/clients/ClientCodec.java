@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.rumor.api.BackupPart;
 import dev.rumor.api.ConsumerConnection;
+import dev.rumor.api.Renewal;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
@@ -23,6 +24,7 @@ import dev.rumor.proto.client.v2.BackupReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.ConsumerSignal;
 import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.GetReply;
 import dev.rumor.proto.client.v2.NewRecord;
@@ -52,6 +54,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /// Decodes the requests of clients and encodes the replies.
@@ -90,11 +93,7 @@ public final class ClientCodec {
                         ? broadcast(id, request.getBroadcast())
                         : handled(id, request.getBroadcast());
             case READ -> checked(id, () -> read(id, request.getRead()));
-            case CONSUMER_SIGNAL ->
-                new Request.Signal(
-                        id,
-                        request.getConsumerSignal().getTakenBytes(),
-                        request.getConsumerSignal().getReconnects());
+            case CONSUMER_SIGNAL -> signal(id, request.getConsumerSignal());
             case VERSIONS -> versions(id, request.getVersions());
             case BACKUP -> new Request.Backup(id);
             case REVERT -> checked(id, () -> revert(id, request.getRevert()));
@@ -186,6 +185,11 @@ public final class ClientCodec {
         } catch (IllegalArgumentException invalid) {
             return invalid(id, invalid.getMessage(), changes.size());
         }
+    }
+
+    private static Request signal(long id, ConsumerSignal signal) {
+        OptionalLong time = signal.hasTimeMs() ? OptionalLong.of(signal.getTimeMs()) : OptionalLong.empty();
+        return new Request.Signal(id, signal.getTakenBytes(), signal.getReconnects(), time);
     }
 
     private static Request versions(long id, VersionsRequest request) {
@@ -321,6 +325,10 @@ public final class ClientCodec {
                 }
                 records.outOfContact()
                         .ifPresent(time -> message.getReadBuilder().setOutOfContactMs(time.toMillis()));
+            }
+            case Reply.Lease(long _, Renewal renewal) -> {
+                message.getLeaseBuilder().setRefusal(renewal.refusal());
+                renewal.untilMillis().ifPresent(message.getLeaseBuilder()::setUntilMs);
             }
             case Reply.Handled(long _, Handling handling) ->
                 message.getBroadcastBuilder()

@@ -47,6 +47,7 @@ public final class FrameLabels {
             Map.entry(Reply.Service.class, "service"),
             Map.entry(Reply.Catalog.class, "catalog"),
             Map.entry(Reply.Records.class, "records"),
+            Map.entry(Reply.Lease.class, "lease"),
             Map.entry(Reply.Versions.class, "versions"));
 
     private FrameLabels() {}

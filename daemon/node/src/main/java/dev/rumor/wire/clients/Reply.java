@@ -4,6 +4,7 @@ import dev.rumor.api.BackupPart;
 import dev.rumor.api.CatalogBatch;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.RecordBatch;
+import dev.rumor.api.Renewal;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
@@ -111,6 +112,9 @@ public sealed interface Reply {
 
     /// The node has stored a record, and has waited for its consumers.
     record Handled(long id, Handling handling) implements Reply {}
+
+    /// The answer to a [Request.Signal] with a time.
+    record Lease(long id, Renewal renewal) implements Reply {}
 
     record Versions(long id, dev.rumor.client.Versions versions, LocalHost host, boolean signsRecords)
             implements Reply {}

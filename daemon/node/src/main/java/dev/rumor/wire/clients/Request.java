@@ -19,6 +19,7 @@ import dev.rumor.wire.rollouts.RolloutCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
@@ -90,7 +91,7 @@ public sealed interface Request {
     record Consume(long id, ConsumerOptions options, ConsumerConnection connection) implements Request {}
 
     /// See `ConsumerSignal` in client.proto.
-    record Signal(long id, long takenBytes, boolean reconnects) implements Request {}
+    record Signal(long id, long takenBytes, boolean reconnects, OptionalLong timeMillis) implements Request {}
 
     /// Broadcast one record, and wait for its consumers.
     record Handled(long id, String topic, byte[] payload, Duration within) implements Request {}

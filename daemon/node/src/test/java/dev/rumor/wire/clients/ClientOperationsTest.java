@@ -99,7 +99,7 @@ class ClientOperationsTest {
             left members purged receipts records revert_progress reverted rollout rollouts schema_deleted
             schema_set schemas service status usage value versions written acknowledged consumer_removed consumers
             handled handling jobs job_results jobs_retained restart turns_skipped dismissed process_ended
-            attempted
+            attempted lease
             """;
 
         assertThat(FrameLabels.ofRequests()).containsExactlyInAnyOrder(requests.split("\\s+"));

@@ -7,6 +7,7 @@ import dev.rumor.api.BackupPart;
 import dev.rumor.api.CatalogBatch;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.RecordBatch;
+import dev.rumor.api.Renewal;
 import dev.rumor.api.Session;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Author;
@@ -222,7 +223,8 @@ class ReplyTest {
                 result(
                         112,
                         ConsumerOperations.ATTEMPT,
-                        new Attempt.Answer(Attempt.State.OUTDATED, 2, "exit", Duration.ofMillis(5))));
+                        new Attempt.Answer(Attempt.State.OUTDATED, 2, "exit", Duration.ofMillis(5))),
+                new Reply.Lease(113, Renewal.until(6_000)));
     }
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {
