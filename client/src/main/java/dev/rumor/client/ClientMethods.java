@@ -31,6 +31,11 @@ final class ClientMethods implements ClientAccess {
     }
 
     @Override
+    public RumorException timedOut(String message) {
+        return RumorException.waitNotReached(message);
+    }
+
+    @Override
     public RecordConsumer consume(
             RumorClient client,
             ConsumerOptions options,

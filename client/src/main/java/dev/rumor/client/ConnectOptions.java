@@ -4,8 +4,8 @@ import java.time.Duration;
 
 /// How a client connects to a node.
 ///
-/// @param timeout the time limit for the connection and for each answer, 1 ms to 24 h; if a request has its own time
-///     limit, the client adds the two limits
+/// @param timeout the time limit for the connection and for each answer, 1 ms to 24 h; the time limit of a wait
+///     replaces it
 /// @param credentials null if the nodes do not use security
 public record ConnectOptions(Duration timeout, Credentials credentials) {
 

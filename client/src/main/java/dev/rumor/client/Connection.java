@@ -3,11 +3,13 @@ package dev.rumor.client;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
+import dev.rumor.proto.client.v2.LeaseReply;
 import dev.rumor.proto.client.v2.VersionsReply;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
@@ -51,6 +54,12 @@ final class Connection implements AutoCloseable {
     /// because it loads the classes for TLS. The client then tries once more.
     private static final long SLOW_HANDSHAKE_NANOS = 4_000_000_000L;
 
+    /// No other request of a connection has this id.
+    private static final long LEASE_REQUEST = -2;
+
+    /// Ends with this connection.
+    final StreamLease lease = new StreamLease();
+
     private final Address address;
     private final Duration timeout;
     private final Socket socket;
@@ -74,13 +83,19 @@ final class Connection implements AutoCloseable {
         this.out = data.getOutputStream();
     }
 
-    /// Tries all IP addresses of the host in turn, each for at most `timeout`.
     static Connection open(Address address, ConnectOptions options, ClientIdentity identity) {
+        return open(address, options, identity, 0);
+    }
+
+    /// Tries all IP addresses of the host in turn, each for at most `timeout`.
+    ///
+    /// @param process the id of a process that runs on if the daemon refuses its credentials; otherwise 0
+    static Connection open(Address address, ConnectOptions options, ClientIdentity identity, long process) {
         Duration timeout = options.timeout();
         IOException first = null;
         for (InetAddress each : resolve(address)) {
             try {
-                Connection connection = open(address, each, options);
+                Connection connection = open(address, each, options, process);
                 connection.sendVersion(identity);
                 return connection;
             } catch (IOException e) {
@@ -103,7 +118,8 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private static Connection open(Address address, InetAddress host, ConnectOptions options) throws IOException {
+    private static Connection open(Address address, InetAddress host, ConnectOptions options, long process)
+            throws IOException {
         Optional<Path> token = options.credentials() == null
                 ? Optional.empty()
                 : options.credentials().localTokenOf(address, host);
@@ -111,13 +127,14 @@ final class Connection implements AutoCloseable {
                 ? Optional.empty()
                 : UnixSocket.open(token.get(), Math.toIntExact(options.timeout().toMillis()));
         if (local.isEmpty()) {
-            return open(address, new InetSocketAddress(host, address.port()), options, true);
+            return open(address, new InetSocketAddress(host, address.port()), options, process, true);
         }
         options.credentials().connectedSecurely(address);
         return new Connection(address, options.timeout(), local.get(), local.get());
     }
 
-    private static Connection open(Address address, InetSocketAddress target, ConnectOptions options, boolean mayRetry)
+    private static Connection open(
+            Address address, InetSocketAddress target, ConnectOptions options, long process, boolean mayRetry)
             throws IOException {
         int timeoutMillis = Math.toIntExact(options.timeout().toMillis());
         long start = System.nanoTime();
@@ -128,7 +145,7 @@ final class Connection implements AutoCloseable {
             Socket data = socket;
             if (options.credentials() != null && options.credentials().appliesTo(address)) {
                 socket.setSoTimeout(timeoutMillis);
-                data = TlsSocket.open(socket, options.credentials());
+                data = TlsSocket.open(socket, options.credentials(), process);
                 options.credentials().connectedSecurely(address);
             }
             data.getOutputStream().write(PREFACE);
@@ -137,7 +154,7 @@ final class Connection implements AutoCloseable {
             socket.close();
             boolean wasSlow = socket.isConnected() && System.nanoTime() - start > SLOW_HANDSHAKE_NANOS;
             if (mayRetry && wasSlow && !(e instanceof SocketTimeoutException)) {
-                return open(address, target, options, false);
+                return open(address, target, options, process, false);
             }
             if (e instanceof TlsSocket.NotEncryptedException
                     && options.credentials().isLocal()) {
@@ -146,7 +163,7 @@ final class Connection implements AutoCloseable {
                     throw new IOException(e.getMessage() + "; " + objection.get(), e);
                 }
                 // The token belongs to another host, or its user has since started a daemon without security.
-                return open(address, target, ConnectOptions.of(options.timeout()), false);
+                return open(address, target, ConnectOptions.of(options.timeout()), process, false);
             }
             throw e;
         } catch (RumorException e) {
@@ -230,7 +247,26 @@ final class Connection implements AutoCloseable {
     /// @param extraTime added to the timeout, for requests that take longer
     ClientReply receive(Duration extraTime) {
         awaitVersions();
-        return receiveFrame(extraTime);
+        ClientReply reply = receiveFrame(extraTime);
+        while (reply.hasLease()) {
+            LeaseReply answer = reply.getLease();
+            lease.answered(answer.hasUntilMs() ? OptionalLong.of(answer.getUntilMs()) : OptionalLong.empty());
+            reply = receiveFrame(extraTime);
+        }
+        return reply;
+    }
+
+    /// Call this after the first reply to a read. [#receive] passes the answers to the [#lease].
+    void keepRenewingLease() {
+        lease.keepRenewing(millis -> {
+            ClientRequest.Builder signal = ClientRequest.newBuilder().setId(LEASE_REQUEST);
+            signal.getConsumerSignalBuilder().setTimeMs(millis);
+            try {
+                send(List.of(signal.build()));
+            } catch (IOException lost) {
+                lease.end(); // the reading thread can be busy in the application
+            }
+        });
     }
 
     /// Waits for the answer to the first request, unless it has arrived. Closes the connection if this fails.
@@ -347,6 +383,7 @@ final class Connection implements AutoCloseable {
 
     @Override
     public void close() {
+        lease.end();
         try {
             socket.close();
         } catch (IOException ignored) {

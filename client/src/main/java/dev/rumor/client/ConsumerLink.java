@@ -3,6 +3,7 @@ package dev.rumor.client;
 import dev.rumor.client.consumers.Acknowledger;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.ContactChanges;
@@ -37,7 +38,6 @@ final class ConsumerLink implements AutoCloseable {
     private static final long SIGNAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     final Acknowledger acknowledger;
-    final SignsOfLife signsOfLife = new SignsOfLife();
 
     /// Identifies this connection to the daemon.
     final long number = ThreadLocalRandom.current().nextLong() | 1;
@@ -56,7 +56,6 @@ final class ConsumerLink implements AutoCloseable {
     private long receivedBytes;
     private long takenBytes;
     private long signalledBytes;
-    private long loadedReplies;
     private long signalNanos = System.nanoTime();
 
     /// Waits for the first reply.
@@ -89,6 +88,9 @@ final class ConsumerLink implements AutoCloseable {
                         acknowledge(ConsumerMessages.toProtobuf(options.name(), owner, number, batch, awaitsSave)),
                 RumorClient.CALLBACKS,
                 connection::close);
+        if (process.lease() != ClientProcess.Lease.NONE) {
+            connection.keepRenewingLease();
+        }
     }
 
     // --- sending
@@ -132,7 +134,6 @@ final class ConsumerLink implements AutoCloseable {
         if (isDue) {
             signalledBytes = takenBytes;
             signalNanos = System.nanoTime();
-            signsOfLife.sent();
             ClientRequest.Builder signal = ClientRequest.newBuilder();
             signal.getConsumerSignalBuilder().setTakenBytes(takenBytes);
             RumorClient.CALLBACKS.execute(() -> send(signal));
@@ -202,15 +203,14 @@ final class ConsumerLink implements AutoCloseable {
             position.update(read.getCursor());
             events = RecordMessages.steps(read).iterator();
             takenBytes += reply.getSerializedSize();
-            loadedReplies++;
         }
         signalIfDue();
         contact.update(
                 read.hasOutOfContactMs() ? Optional.of(Duration.ofMillis(read.getOutOfContactMs())) : Optional.empty());
     }
 
-    synchronized boolean hasLoadedSecondReply() {
-        return loadedReplies > 1;
+    StreamLease lease() {
+        return connection.lease;
     }
 
     boolean hasEvent() {

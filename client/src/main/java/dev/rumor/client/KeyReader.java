@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.GateReport;
@@ -19,7 +20,6 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     private Iterator<KeyEvent> events = Collections.emptyIterator();
     private List<String> readable = List.of();
     private boolean ended;
-    private volatile boolean isOutOfContact;
 
     private KeyReader(Connection connection, boolean follows) {
         this.connection = connection;
@@ -53,7 +53,6 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     void receive() {
         events = connection.next(ClientReply.AnsweredCase.WATCH, follows, reply -> {
             readable = List.copyOf(reply.getWatch().getReadableList());
-            isOutOfContact = reply.getWatch().hasOutOfContactMs();
             ended = reply.getWatch().getEnd();
             return KeyMessages.fromProtobuf(reply.getWatch()).iterator();
         });
@@ -64,8 +63,8 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
         return readable;
     }
 
-    boolean isOutOfContact() {
-        return isOutOfContact;
+    StreamLease lease() {
+        return connection.lease;
     }
 
     /// Whether [#next] returns without waiting for the daemon.

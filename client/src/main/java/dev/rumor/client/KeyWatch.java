@@ -1,5 +1,7 @@
 package dev.rumor.client;
 
+import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.proto.client.v2.GateReport;
 import dev.rumor.proto.client.v2.WatchRequest;
@@ -50,6 +52,8 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     /// Null unless this is the watch of a job.
     private WatchRequest.Job job;
+
+    private boolean isLeased;
 
     private final ScopeSender scopes = new ScopeSender();
     private LocalHost host;
@@ -133,8 +137,10 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         return this;
     }
 
-    KeyWatch connect(WatchRequest.Job watched, Consumer<Connection> preparation) {
+    KeyWatch connect(WatchRequest.Job watched, ClientProcess process, Consumer<Connection> preparation) {
         job = watched;
+        isLeased = process.lease() != ClientProcess.Lease.NONE;
+        reconnector.standFor(isLeased ? process.id() : 0);
         connect("", false, preparation);
         returnedHost = host;
         return this;
@@ -208,6 +214,9 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         KeyReader reader = KeyReader.start(
                 connection, request.setFollow(true).setGate(gate).setShareOutput(sharesOutput));
         reader.receive();
+        if (isLeased) {
+            connection.keepRenewingLease();
+        }
         return reader;
     }
 
@@ -276,9 +285,9 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         return received != null;
     }
 
-    /// Whether the last reply has said that the node cannot reach its cluster. Any thread can call this method.
-    boolean isOutOfContact() {
-        return reconnector.current().isOutOfContact();
+    /// Any thread can call this method.
+    StreamLease lease() {
+        return reconnector.current().lease();
     }
 
     /// Replaces the connection, for example to use a renewed certificate. The watch continues as after a lost

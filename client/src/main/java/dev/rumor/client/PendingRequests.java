@@ -1,6 +1,8 @@
 package dev.rumor.client;
 
+import dev.rumor.client.internal.CallDeadline;
 import dev.rumor.client.internal.DaemonThreads;
+import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.io.IOException;
@@ -84,6 +86,19 @@ final class PendingRequests implements AutoCloseable {
         return this;
     }
 
+    /// Sends one request on a connection of its own, for a process whose stream has ended. Like the stream, it follows
+    /// the local daemon to another address.
+    static ClientReply sendAlone(Address node, ConnectOptions connect, ClientRequest.Builder request) {
+        List<Address> local = connect.credentials() == null
+                ? List.of()
+                : connect.credentials().localNodes();
+        Address daemon = local.isEmpty() || local.contains(node) ? node : local.get(0);
+        try (PendingRequests alone =
+                new PendingRequests(Connection.open(daemon, connect, ClientIdentity.UNNAMED)).start()) {
+            return alone.send(request, RequestLimits.MAX_WAIT).join();
+        }
+    }
+
     LocalHost host() {
         return connection.host();
     }
@@ -113,6 +128,28 @@ final class PendingRequests implements AutoCloseable {
     /// @return completes with the reply or a [RumorException], on the thread that receives replies
     CompletableFuture<ClientReply> send(ClientRequest.Builder request, Duration extraTime) {
         return send(request, extraTime, false, step -> {});
+    }
+
+    /// Like [#send], but ends at the deadline. The calling thread neither reads nor writes. A late
+    /// request remains pending, so that the connection survives a short pause of the daemon.
+    CompletableFuture<ClientReply> send(ClientRequest.Builder request, CallDeadline deadline) {
+        ClientRequest numbered = request.setId(lastId.incrementAndGet()).build();
+        CompletableFuture<ClientReply> reply = new CompletableFuture<>();
+        PendingRequest pending = new PendingRequest(reply, numbered.getSerializedSize(), deadline.within(), step -> {});
+        lock.lock();
+        try {
+            if (admit(numbered.getId(), pending, deadline.remainingNanos())) {
+                enqueue(deadline.shorten(numbered));
+                requestAdded.signal();
+            }
+        } finally {
+            lock.unlock();
+        }
+        return deadline.limit(reply, () -> timedOut(ErrorCode.OUTCOME_UNKNOWN, deadline.within()));
+    }
+
+    private RumorException timedOut(ErrorCode code, Duration limit) {
+        return RumorException.timedOut(code, connection.address(), limit);
     }
 
     /// Like [#send], but waits for the answer or an interrupt. Each report of progress restarts the timeout.
@@ -192,15 +229,9 @@ final class PendingRequests implements AutoCloseable {
     private boolean add(ClientRequest request, PendingRequest pending, boolean canReceive) {
         lock.lock();
         try {
-            while (failure == null && !requests.isEmpty() && !hasRoomFor(pending.bytes)) {
-                requestRemoved.await();
-            }
-            if (failure != null) {
-                pending.reply.completeExceptionally(failure);
+            if (!admit(request.getId(), pending, Long.MAX_VALUE)) {
                 return false;
             }
-            requests.put(request.getId(), pending);
-            bytes += pending.bytes;
             if (requests.size() > 1) {
                 enqueue(request);
                 return false;
@@ -213,13 +244,31 @@ final class PendingRequests implements AutoCloseable {
             }
             requestAdded.signal();
             return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            pending.reply.completeExceptionally(RumorException.failed("interrupted before the request was sent"));
-            return false;
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Waits for room, and adds the request, or else fails it and returns false. Call this with the lock.
+    private boolean admit(long id, PendingRequest pending, long limitNanos) {
+        RumorException refusal;
+        try {
+            long nanos = limitNanos;
+            while (failure == null && nanos > 0 && !requests.isEmpty() && !hasRoomFor(pending.bytes)) {
+                nanos = requestRemoved.awaitNanos(nanos);
+            }
+            refusal = failure == null && nanos <= 0 ? timedOut(ErrorCode.UNREACHABLE, pending.extraTime) : failure;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            refusal = RumorException.failed("interrupted before the request was sent");
+        }
+        if (refusal != null) {
+            pending.reply.completeExceptionally(refusal);
+            return false;
+        }
+        requests.put(id, pending);
+        bytes += pending.bytes;
+        return true;
     }
 
     private void enqueue(ClientRequest request) {

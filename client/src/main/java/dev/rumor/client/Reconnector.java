@@ -26,6 +26,7 @@ final class Reconnector<R extends AutoCloseable> {
     private final Function<Connection, R> start;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean isRenewing;
+    private long process;
     private int currentNode;
     private volatile R reader;
     private volatile Connection connection;
@@ -45,6 +46,11 @@ final class Reconnector<R extends AutoCloseable> {
         this.start = start;
     }
 
+    /// Names the process in each attempt, so that it counts while a node refuses it. Call this before [#open].
+    void standFor(long id) {
+        process = id;
+    }
+
     /// Connects to the first node that can be reached.
     ///
     /// @throws RumorException if no node can be reached, or if a node refuses the request permanently
@@ -62,7 +68,7 @@ final class Reconnector<R extends AutoCloseable> {
         RumorException first = null;
         for (int attempts = 0; attempts < nodes.size(); attempts++) {
             try {
-                connection = Connection.open(nodes.get(currentNode), options, identity);
+                connection = Connection.open(nodes.get(currentNode), options, identity, process);
                 if (isClosed()) {
                     connection.close();
                 }
@@ -142,7 +148,7 @@ final class Reconnector<R extends AutoCloseable> {
     }
 
     /// Where the local daemon listens now; empty if the user has named a node.
-    List<Address> localNodes() {
+    private List<Address> localNodes() {
         return options.credentials() == null ? List.of() : options.credentials().localNodes();
     }
 

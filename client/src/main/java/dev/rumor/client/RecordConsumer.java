@@ -65,7 +65,8 @@ public interface RecordConsumer extends Iterator<ReadEvent>, AutoCloseable {
     /// See [Subscription#onContactChange].
     void onContactChange(Consumer<Optional<Duration>> listener);
 
-    /// Flushes and disconnects. The daemon keeps a durable consumer, and its new records. A temporary one ends.
+    /// Flushes for at most two seconds, and disconnects. The daemon keeps a durable consumer, and its new records. A
+    /// temporary one ends.
     @Override
     void close();
 }

@@ -4,10 +4,10 @@ import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.ContactChanges;
-import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.time.Duration;
@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +26,14 @@ import org.jspecify.annotations.Nullable;
 /// A consumer of a daemon. A thread of its own receives and reconnects. The application takes its results in their
 /// order, so listeners and the log run on the thread that reads.
 @NullMarked
-final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling, Attempt.Store {
+final class RemoteConsumer implements CallbackConsumer.RecordSource, Attempt.Store {
 
     private final ConsumerOptions options;
     private final ClientProcess process;
     private final TrustedOrigins origins;
     private final ConnectOptions connect;
+    private final Runnable afterClose;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ContactChanges contact = new ContactChanges();
     private final Reconnector<ConsumerLink> reconnector;
 
@@ -42,29 +45,28 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
     /// The link whose events the application gets. The receiving thread can have a newer one.
     private volatile ConsumerLink link;
 
-    /// The last link on which the application has dealt with the reply after the first one. That reply has the gap if
-    /// the daemon had forgotten the consumer.
-    private volatile ConsumerLink settled;
-
     /// Null until a step has reported the end of the receiving thread.
     private @Nullable RuntimeException failure;
 
+    /// @param afterClose runs once
     RemoteConsumer(
             ConsumerOptions options,
             ClientProcess process,
             TrustedOrigins origins,
             Address node,
             ConnectOptions connect,
-            Consumer<String> log) {
+            Consumer<String> log,
+            Runnable afterClose) {
+        this.afterClose = afterClose;
         this.options = options;
         this.process = process;
         this.origins = origins;
         this.connect = connect;
         Consumer<String> logInOrder = log == null ? null : text -> steps.add(() -> log.accept(text));
         this.reconnector = new Reconnector<>(List.of(node), connect, ClientIdentity.UNNAMED, logInOrder, this::start);
+        reconnector.standFor(process.lease() == ClientProcess.Lease.NONE ? 0 : process.id());
         reconnector.open();
         this.link = reconnector.current();
-        this.settled = link;
         DaemonThreads.start("rumor-consumer", this::receiveAll);
     }
 
@@ -111,9 +113,6 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
             if (failure != null) {
                 throw failure;
             }
-            if (link.hasLoadedSecondReply()) {
-                settled = link;
-            }
             try {
                 steps.take().run();
             } catch (InterruptedException e) {
@@ -153,11 +152,9 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
         return !link.isBroken();
     }
 
-    /// False while the application may have missed records, and has not dealt with their gap.
     @Override
-    public boolean isSettled() {
-        ConsumerLink current = link;
-        return current == settled && !(process.isTemporary() && current.signsOfLife.mayBeForgotten());
+    public StreamLease lease() {
+        return link.lease();
     }
 
     @Override
@@ -177,8 +174,9 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
         ClientRequest.Builder request = ConsumerMessages.toProtobuf(
                 options.name(), process.isTemporary() ? process.id() : 0, begins ? current.number : 0, attempt);
         try {
-            ClientReply reply =
-                    begins || !current.isBroken() ? current.sendAttempt(request).join() : sendAlone(request);
+            ClientReply reply = begins || !current.isBroken()
+                    ? current.sendAttempt(request).join()
+                    : PendingRequests.sendAlone(current.address(), connect, request);
             return ConsumerMessages.fromProtobuf(Connection.checkReply(reply, ClientReply.AnsweredCase.ATTEMPT)
                     .getAttempt());
         } catch (CompletionException lost) {
@@ -189,15 +187,6 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
         }
     }
 
-    private ClientReply sendAlone(ClientRequest.Builder request) {
-        List<Address> local = reconnector.localNodes();
-        Address daemon = local.isEmpty() || local.contains(link.address()) ? link.address() : local.get(0);
-        try (PendingRequests alone =
-                new PendingRequests(Connection.open(daemon, connect, ClientIdentity.UNNAMED)).start()) {
-            return alone.send(request, RequestLimits.MAX_WAIT).join();
-        }
-    }
-
     @Override
     public void onContactChange(Consumer<Optional<Duration>> listener) {
         contact.setListener(Arguments.required(listener, "listener"));
@@ -205,11 +194,18 @@ final class RemoteConsumer implements RecordConsumer, CallbackConsumer.Settling,
 
     @Override
     public void close() {
-        flush();
+        if (process.place().isEmpty()) {
+            link.acknowledger.flushBriefly();
+        } else {
+            flush(); // a sidecar must not repeat a command because its daemon is slow
+        }
         reconnector.close();
         link.close();
         reconnector.current().close();
         reconnects.release();
         steps.add(() -> {});
+        if (!isClosed.getAndSet(true)) {
+            afterClose.run();
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobReport;
+import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.consumers.ValueWatch;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +16,7 @@ final class RemoteKeySource implements ValueWatch.KeySource {
     private final String prefix;
     private final WatchReporter reporter;
     private final KeyWatch watch;
-    private final SignsOfLife signsOfLife = new SignsOfLife();
     private volatile String refusal = "";
-
-    /// Whether the present connection has sent all changes.
-    private volatile boolean isLive;
 
     RemoteKeySource(
             String prefix,
@@ -30,16 +27,10 @@ final class RemoteKeySource implements ValueWatch.KeySource {
             ClientIdentity identity,
             Consumer<String> log) {
         this.prefix = prefix;
-        reporter = new WatchReporter(name, () -> {
-            signsOfLife.sent();
-            return refusal;
-        });
+        reporter = new WatchReporter(name, () -> refusal);
         reporter.setProcess(process);
         reporter.describeJob(JobReport.ofWatch(prefix, JobReport.Result.NONE));
-        watch = reporter.openJob(name, List.of(prefix), true, List.of(node), connect, identity, reconnection -> {
-            isLive = false;
-            log.accept(reconnection);
-        });
+        watch = reporter.openJob(name, List.of(prefix), true, List.of(node), connect, identity, log);
     }
 
     @Override
@@ -56,12 +47,11 @@ final class RemoteKeySource implements ValueWatch.KeySource {
             watch.reportFailure(cursor, newRefusal);
         }
         reporter.describeJob(JobReport.ofWatch(prefix, JobReport.Result.of(cursor, newRefusal)));
-        isLive = true;
     }
 
     @Override
-    public boolean isConnected() {
-        return !signsOfLife.mayBeForgotten() && isLive && !watch.isOutOfContact();
+    public StreamLease lease() {
+        return watch.lease();
     }
 
     @Override

@@ -7,8 +7,10 @@ import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.consumers.ValueWatch;
+import dev.rumor.client.internal.CallDeadline;
 import dev.rumor.client.internal.ClientEnvironment;
 import dev.rumor.client.internal.Contents;
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.internal.DowngradeGuard;
 import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.client.security.Approval;
@@ -71,6 +73,9 @@ import java.util.stream.Stream;
 /// You can call all methods from any thread. They wait for the answer of the daemon, except [#broadcastAsync],
 /// and throw a [RumorException] if the request fails. The client never repeats a request. If its connection is
 /// lost, create a new client, unless it comes from [#connect()].
+///
+/// The time limit of a wait is a deadline for the whole call, which ends at most a second later, also if the daemon
+/// hangs. [#leave] and [#purgeHistory] get two more seconds, and [#setSchema] 15. [#revert] has a limit for each step.
 public final class RumorClient implements AutoCloseable {
 
     /// The protocol does not permit larger payloads. The limit of a daemon can be lower, see [Status.Limits].
@@ -91,12 +96,22 @@ public final class RumorClient implements AutoCloseable {
         return thread;
     });
 
+    /// How long a closing consumer or watch waits until the daemon has noted the end of its process.
+    private static final Duration END_TIME = Duration.ofSeconds(1);
+
+    /// The daemon prepares a departure or a purge before its time limit begins.
+    private static final Duration PREPARATION = Duration.ofSeconds(2);
+
     private final Address address;
     private final ConnectOptions options;
     private final ClientIdentity identity;
     private final boolean reconnects;
     private final Object connectionLock = new Object();
     private volatile PendingRequests requests;
+
+    /// Null unless a new connection is on its way.
+    private CompletableFuture<PendingRequests> connecting;
+
     private boolean isClosed;
     private final Executor completions = new Completions(CALLBACKS);
 
@@ -130,15 +145,41 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private PendingRequests requests() {
-        if (reconnects) {
+        return reconnects ? await(connection()) : requests;
+    }
+
+    /// @param deadline null for a call without one
+    private PendingRequests requests(CallDeadline deadline) {
+        return deadline == null || !reconnects
+                ? requests()
+                : await(deadline.limit(
+                        connection(),
+                        () -> RumorException.timedOut(ErrorCode.UNREACHABLE, address, deadline.within())));
+    }
+
+    /// Another thread connects, so that each caller can give up at its own deadline.
+    private CompletableFuture<PendingRequests> connection() {
+        synchronized (connectionLock) {
+            if (connecting == null && !isClosed && requests.isLost()) {
+                connecting = CompletableFuture.supplyAsync(this::reconnect, CALLBACKS);
+            }
+            return connecting == null ? CompletableFuture.completedFuture(requests) : connecting;
+        }
+    }
+
+    private PendingRequests reconnect() {
+        try {
+            requests.close();
+            requests = startRequests();
+            return requests;
+        } finally {
             synchronized (connectionLock) {
-                if (!isClosed && requests.isLost()) {
+                connecting = null;
+                if (isClosed) {
                     requests.close();
-                    requests = startRequests();
                 }
             }
         }
-        return requests;
     }
 
     /// Connects to the daemon that the command `rumor` would use: the first one in `RUMOR_NODE` that answers, or
@@ -213,7 +254,7 @@ public final class RumorClient implements AutoCloseable {
     public Acknowledgement broadcast(String topic, byte[] payload, Wait wait) {
         Arguments.required(payload, "payload");
         ClientRequest.Builder request = broadcastRequest(topic, List.of(payload), wait);
-        return acknowledgement(await(requests().call(request, wait.within())), 1, wait);
+        return acknowledgement(request(request, wait, AnsweredCase.BROADCAST), 1, wait);
     }
 
     /// Broadcasts records without waiting for the acknowledgement. The daemon stores either all records of the
@@ -237,7 +278,9 @@ public final class RumorClient implements AutoCloseable {
     /// of later requests.
     public CompletableFuture<Acknowledgement> broadcastAsync(String topic, List<byte[]> payloads, Wait wait) {
         Arguments.allRequired(payloads, "payloads");
-        return send(requests(), broadcastRequest(topic, payloads, wait), payloads.size(), wait);
+        ClientRequest.Builder request = broadcastRequest(topic, payloads, wait);
+        CallDeadline deadline = deadline(wait);
+        return send(requests(deadline), request, wait, deadline);
     }
 
     /// Like [#broadcastAsync(String, List, Wait)], but after one call of this method has failed, all later ones of
@@ -246,12 +289,13 @@ public final class RumorClient implements AutoCloseable {
         Arguments.allRequired(payloads, "payloads");
         ClientRequest.Builder request = broadcastRequest(topic, payloads, wait);
         request.getBroadcastBuilder().setStopAfterFailure(true);
+        CallDeadline deadline = deadline(wait);
         synchronized (sequenceLock) {
             try {
-                PendingRequests connection = requests();
+                PendingRequests connection = requests(deadline);
                 awaitTurnInSequence(connection);
                 connectionOfSequence = connection;
-                lastInSequence = send(connection, request, payloads.size(), wait);
+                lastInSequence = send(connection, request, wait, deadline);
             } catch (RumorException e) {
                 lastInSequence = CompletableFuture.failedFuture(e);
             }
@@ -273,11 +317,11 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private CompletableFuture<Acknowledgement> send(
-            PendingRequests connection, ClientRequest.Builder request, int count, Wait wait) {
+            PendingRequests connection, ClientRequest.Builder request, Wait wait, CallDeadline deadline) {
+        int count = request.getBroadcastOrBuilder().getRecordsCount();
         // The thread that completes a future also runs the functions that were added to it. If this were the
         // thread that receives the replies, a function that waits for another reply would block forever.
-        return connection
-                .send(request, wait.within())
+        return (deadline == null ? connection.send(request, Duration.ZERO) : connection.send(request, deadline))
                 .thenApply(reply -> acknowledgement(reply, count, wait))
                 .whenCompleteAsync((result, failure) -> {}, completions);
     }
@@ -389,16 +433,16 @@ public final class RumorClient implements AutoCloseable {
 
     /// @param log is called with a message when the connection is lost, and when the consumer continues
     public RecordConsumer consume(ConsumerOptions options, Consumer<String> log) {
-        return consume(
-                options,
-                ClientProcess.create("", Arguments.required(options, "options").isTemporary()),
-                TrustedOrigins.ANY,
-                log);
+        ClientProcess process =
+                ClientProcess.create("", Arguments.required(options, "options").isTemporary());
+        return new RemoteConsumer(
+                options, process, TrustedOrigins.ANY, address, this.options, log, () -> endProcess(process));
     }
 
     /// Runs a consumer on a thread of its own, and acknowledges each record after its function has returned. If
-    /// the function throws, the record has failed, and the consumer continues. It reconnects until it is closed,
-    /// taken over or removed, and remains open when this client is closed.
+    /// the function throws, a durable consumer repeats the record after growing pauses. For a temporary one, the
+    /// record has failed, and `onGap` follows. The consumer reconnects until it is closed, taken over or removed,
+    /// and remains open when this client is closed.
     ///
     /// ```java
     /// var options = ConsumerOptions.of("purge", "cache.*").temporary();
@@ -407,15 +451,28 @@ public final class RumorClient implements AutoCloseable {
     ///
     /// @param onGap is called if the consumer may have missed records, and again each second while it throws
     public RunningConsumer consume(ConsumerOptions options, Consumer<ReceivedRecord> onRecord, Runnable onGap) {
-        ClientProcess process =
-                ClientProcess.create("", Arguments.required(options, "options").isTemporary());
+        Arguments.required(options, "options");
+        ClientProcess process = ClientProcess.create("", options.isTemporary()).with(ClientProcess.Lease.SHOWN);
         return CallbackConsumer.start(
-                options.name(), log -> consume(options, process, TrustedOrigins.ANY, log), onRecord, onGap);
+                options,
+                log -> consume(options, process, TrustedOrigins.ANY, log),
+                () -> endProcess(process),
+                onRecord,
+                onGap);
     }
 
-    RecordConsumer consume(
+    /// The caller ends the process.
+    RemoteConsumer consume(
             ConsumerOptions options, ClientProcess process, TrustedOrigins origins, Consumer<String> log) {
-        return new RemoteConsumer(options, process, origins, address, this.options, log);
+        return new RemoteConsumer(options, process, origins, address, this.options, log, () -> {});
+    }
+
+    /// Needs a connection of its own, because this client can be closed or busy. If the request does not arrive, the
+    /// process counts until its lease has expired.
+    private void endProcess(ClientProcess process) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getEndProcessBuilder().setProcess(process.id());
+        DaemonThreads.tryFor(END_TIME, "rumor-end", () -> PendingRequests.sendAlone(address, options, request));
     }
 
     /// Broadcasts one record, and waits until each consumer of its topic has handled it, or cannot handle it any more.
@@ -432,7 +489,8 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = broadcastRequest(topic, List.of(payload), Wait.local());
         request.getBroadcastBuilder()
                 .setHandledWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
-        BroadcastReply reply = request(request, within, AnsweredCase.BROADCAST).getBroadcast();
+        BroadcastReply reply =
+                requestWithin(request, within, AnsweredCase.BROADCAST).getBroadcast();
         return new Contents.OfHandling(
                         new RecordId(reply.getOrigin(), reply.getFirst()),
                         ConsumerMessages.fromProtobuf(reply.getHandling()))
@@ -462,15 +520,22 @@ public final class RumorClient implements AutoCloseable {
 
     private Handling awaitHandling(RecordId id, HandlingRequest.Builder request, Duration within) {
         request.setWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
-        return handling(id, request);
+        try {
+            return handling(id, request);
+        } catch (RumorException e) {
+            throw e.kind() == RumorException.Kind.TIMED_OUT
+                    ? RumorException.waitNotReached(id + " is stored, but its results are unknown: " + e.getMessage())
+                    : e;
+        }
     }
 
     private Handling handling(RecordId id, HandlingRequest.Builder asked) {
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setHandling(
                         asked.setOrigin(Arguments.required(id, "id").origin()).setNumber(id.number()));
-        Duration limit = RequestLimits.MAX_WAIT.plusMillis(asked.getWithinMs());
-        ClientReply reply = request(request, limit, AnsweredCase.HANDLING);
+        ClientReply reply = asked.getWithinMs() == 0
+                ? clusterRequest(request, AnsweredCase.HANDLING)
+                : requestWithin(request, Duration.ofMillis(asked.getWithinMs()), AnsweredCase.HANDLING);
         return new Contents.OfHandling(id, ConsumerMessages.fromProtobuf(reply.getHandling())).result();
     }
 
@@ -542,9 +607,8 @@ public final class RumorClient implements AutoCloseable {
     private List<ConsumerResult> awaitJobs(AwaitJobsRequest.Builder keys, Duration within) {
         keys.setWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
         ClientRequest.Builder request = ClientRequest.newBuilder().setAwaitJobs(keys);
-        Duration limit = within.plus(RequestLimits.MAX_WAIT);
         return ConsumerMessages.fromProtobuf(
-                request(request, limit, AnsweredCase.AWAIT_JOBS).getAwaitJobs());
+                requestWithin(request, within, AnsweredCase.AWAIT_JOBS).getAwaitJobs());
     }
 
     /// Lets the jobs that restart a service do so without turns and draining for one minute, and returns their hosts.
@@ -610,7 +674,7 @@ public final class RumorClient implements AutoCloseable {
             request.getWriteBuilder().setMessage(message).setRestore(isRestore);
         }
         return RecordMessages.fromProtobuf(
-                request(request, wait.within(), AnsweredCase.WRITE).getWrite().getWritten(), wait);
+                request(request, wait, AnsweredCase.WRITE).getWrite().getWritten(), wait);
     }
 
     /// Returns the value that the daemon has for this key. It answers from its own memory, even if it is
@@ -657,9 +721,11 @@ public final class RumorClient implements AutoCloseable {
                 .toList();
     }
 
-    private GetReply get(GetRequest.Builder get, Duration extraTime) {
-        return request(ClientRequest.newBuilder().setGet(get), extraTime, AnsweredCase.GET)
-                .getGet();
+    private GetReply get(GetRequest.Builder get, Duration within) {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setGet(get);
+        return get.getAfter().isEmpty() || within.isZero()
+                ? request(request, within, AnsweredCase.GET).getGet()
+                : requestWithin(request, within, AnsweredCase.GET).getGet();
     }
 
     /// Returns all keys that begin with this text, and their values, sorted by key.
@@ -737,11 +803,12 @@ public final class RumorClient implements AutoCloseable {
     ///     the watch refuses the change, and keeps the earlier values
     /// @throws RumorException if `onChange` has accepted no values within the timeout of this client
     public WatchedValues watchValues(String prefix, String name, Consumer<Map<String, KeyValue>> onChange) {
-        ClientProcess process = ClientProcess.create("", true);
+        ClientProcess process = ClientProcess.create("", true).with(ClientProcess.Lease.SHOWN);
         return ValueWatch.start(
                 prefix,
                 name,
                 log -> new RemoteKeySource(prefix, name, process, address, options, identity, log),
+                () -> endProcess(process),
                 onChange,
                 options.timeout());
     }
@@ -818,7 +885,8 @@ public final class RumorClient implements AutoCloseable {
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setPurge(HistoryMessages.purgeRequest(key, "", wait).setDeleteBroadcasts(deleteBroadcasts));
         Duration within = (wait.isLocal() ? Purged.DEFAULT_WAIT : wait).within();
-        WriteReply reply = request(request, within, AnsweredCase.WRITE).getWrite();
+        WriteReply reply = requestWithin(request, within.plus(PREPARATION), AnsweredCase.WRITE)
+                .getWrite();
         return new Contents.OfPurged(
                         RecordMessages.fromProtobuf(reply.getWritten(), wait),
                         reply.getErasure().getRemainsInList())
@@ -1021,7 +1089,9 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private SchemaClient schemaClient() {
-        return new SchemaClient((request, extraTime) -> request(request, extraTime, AnsweredCase.SCHEMA));
+        return new SchemaClient((request, time) -> request.getSchema().hasWait()
+                ? requestWithin(request, time, AnsweredCase.SCHEMA)
+                : request(request, time, AnsweredCase.SCHEMA));
     }
 
     // --- the cluster
@@ -1105,7 +1175,7 @@ public final class RumorClient implements AutoCloseable {
     public String leave(Duration within) {
         Arguments.required(within, "within");
         LeaveRequest.Builder leave = LeaveRequest.newBuilder().setWithinMs(Math.toIntExact(within.toMillis()));
-        return request(ClientRequest.newBuilder().setLeave(leave), within, AnsweredCase.LEAVE)
+        return requestWithin(ClientRequest.newBuilder().setLeave(leave), within.plus(PREPARATION), AnsweredCase.LEAVE)
                 .getLeave()
                 .getName();
     }
@@ -1148,6 +1218,22 @@ public final class RumorClient implements AutoCloseable {
 
     private ClientReply request(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {
         return Connection.checkReply(await(requests().call(request, extraTime)), expected);
+    }
+
+    private ClientReply request(ClientRequest.Builder request, Wait wait, AnsweredCase expected) {
+        return wait.isLocal()
+                ? request(request, Duration.ZERO, expected)
+                : requestWithin(request, wait.within(), expected);
+    }
+
+    private ClientReply requestWithin(ClientRequest.Builder request, Duration within, AnsweredCase expected) {
+        CallDeadline deadline = CallDeadline.after(within);
+        return Connection.checkReply(await(requests(deadline).send(request, deadline)), expected);
+    }
+
+    /// Null for [Wait#local], which has no time limit.
+    private static CallDeadline deadline(Wait wait) {
+        return wait.isLocal() ? null : CallDeadline.after(wait.within());
     }
 
     private static <T> T await(CompletableFuture<T> result) {

@@ -1,12 +1,14 @@
 package dev.rumor.client;
 
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.ValueRefusal;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A request failed, or its result is unknown. Applications can show the message to their users.
+/// A request failed, or its result is unknown. Applications can show the message to their users. It can quote
+/// other hosts, so its control characters are escaped.
 public final class RumorException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -34,7 +36,7 @@ public final class RumorException extends RuntimeException {
 
     private RumorException(
             Kind kind, ErrorCode code, String message, int recordIndex, boolean temporary, Throwable cause) {
-        super(message, cause);
+        super(message == null ? null : TerminalText.escape(message), cause);
         this.kind = kind;
         this.code = code;
         this.recordIndex = recordIndex;
@@ -68,7 +70,7 @@ public final class RumorException extends RuntimeException {
         return new RumorException(Kind.TIMED_OUT, code, message, 0, true, null);
     }
 
-    /// The change is stored, so the application must not repeat it.
+    /// The change is stored, or may be, so the application must not repeat it.
     static RumorException waitNotReached(String message) {
         return new RumorException(Kind.TIMED_OUT, ErrorCode.OUTCOME_UNKNOWN, message, 0, false, null);
     }
@@ -83,7 +85,7 @@ public final class RumorException extends RuntimeException {
     /// The same failure, with a second message for [#messageHiding] this key.
     public RumorException quoting(String key, String messageWithoutValue) {
         RumorException failure = new RumorException(kind, code, getMessage(), recordIndex, temporary, getCause());
-        failure.refusal = new ValueRefusal(key, messageWithoutValue);
+        failure.refusal = new ValueRefusal(key, TerminalText.escape(messageWithoutValue));
         return failure;
     }
 

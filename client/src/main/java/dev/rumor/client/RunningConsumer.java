@@ -7,11 +7,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface RunningConsumer extends AutoCloseable {
 
-    /// False while the consumer cannot reach its daemon, while the daemon cannot reach its cluster, and after the
-    /// end. The application can then lack records, so it should not trust a cache.
+    /// Whether the process has a lease, so that no wait can have succeeded without it. Otherwise, the application
+    /// can lack records, and should not trust a cache. This method only reads memory.
     boolean isConnected();
 
-    /// Does not wait for a running call of the application. A temporary consumer ends.
+    /// Does not wait for a running call of the application. A temporary consumer ends. Call this before the
+    /// program exits, or waits count the process until its lease has expired.
     @Override
     void close();
 }

@@ -60,9 +60,10 @@ final class TlsSocket {
     }
 
     /// @param socket a connection on which nothing was sent
+    /// @param process see [Handshake#encodeProcess]
     /// @throws IOException with a sentence for the user if the node is not trusted
     /// @throws RumorException if the node refuses the credentials
-    static Socket open(Socket socket, Credentials credentials) throws IOException {
+    static Socket open(Socket socket, Credentials credentials, long process) throws IOException {
         Credentials.Loaded loaded = credentials.load();
         // TLS sends a host name without encryption, but not an IP address.
         String host = socket.getInetAddress().getHostAddress();
@@ -80,7 +81,7 @@ final class TlsSocket {
                     "this node needs credentials: use --token-file, or set RUMOR_DATA_DIR to its data directory");
         }
         try {
-            authenticate(encrypted, loaded);
+            authenticate(encrypted, loaded, process);
         } catch (CertificateException e) {
             String message = credentials.isLocal()
                     ? "it needs credentials: use --token-file, or set RUMOR_DATA_DIR to its data directory"
@@ -103,7 +104,7 @@ final class TlsSocket {
         socket.setSSLParameters(parameters);
     }
 
-    private static void authenticate(SSLSocket socket, Credentials.Loaded credentials)
+    private static void authenticate(SSLSocket socket, Credentials.Loaded credentials, long process)
             throws IOException, CertificateException {
         byte[] greeting = Handshake.greeting(Handshake.CLIENT);
         byte[] answer = exchange(socket, Handshake.frame(greeting, List.of()));
@@ -124,7 +125,7 @@ final class TlsSocket {
         byte[] statement = Handshake.statement(Handshake.CLIENT, greeting, challenge, server, client);
         List<Handshake.Proof> own =
                 token.stream().map(each -> each.key().prove(statement)).toList();
-        byte[] refusal = exchange(socket, Handshake.frame(new byte[0], own));
+        byte[] refusal = exchange(socket, Handshake.frame(Handshake.encodeProcess(process), own));
         if (Arrays.equals(refusal, Encoding.utf8(Handshake.NOT_READY))) {
             throw RumorException.refused(ErrorCode.NOT_READY, Handshake.NOT_READY, 0, true);
         } else if (refusal.length > 0) {

@@ -83,7 +83,7 @@ public final class WatchReporter implements AutoCloseable {
                 .build();
         return open(() -> {
             isJob = true;
-            return new KeyWatch("", "", nodes, connect, identity, log).connect(request, this::connected);
+            return new KeyWatch("", "", nodes, connect, identity, log).connect(request, process, this::connected);
         });
     }
 

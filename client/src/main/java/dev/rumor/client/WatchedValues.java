@@ -22,11 +22,12 @@ public interface WatchedValues extends AutoCloseable {
                                 + "' is not valid UTF-8; use values() to get its bytes")));
     }
 
-    /// False while the watch cannot reach its daemon, while the daemon cannot reach its cluster, and after the
-    /// end. The values can then be outdated.
+    /// Whether the process has a lease, so that no wait can have succeeded without it. Otherwise, the values can be
+    /// outdated.
     boolean isConnected();
 
-    /// Ends the watch. The last values remain.
+    /// Ends the watch. The last values remain. Call this before the program exits, or waits count the process until
+    /// its lease has expired.
     @Override
     void close();
 }

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import dev.rumor.client.RumorException.Kind;
+import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.client.internal.Contents;
 import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -104,11 +105,27 @@ class RumorClientTest {
     }
 
     @Test
-    void theTimeLimitOfAWaitExtendsTheTimeout() {
+    void theTimeLimitOfAWaitReplacesTheTimeout() {
         daemon.on(BROADCAST, (request, connection) -> {});
         try (RumorClient client = connect(SHORT_TIMEOUT)) {
-            assertThat(failureOf(() -> client.broadcast("", bytes(""), Wait.members(2, Duration.ofSeconds(1)))))
+            assertThat(failureOf(() -> client.broadcast("", bytes(""), Wait.members(2, Duration.ofSeconds(3)))))
                     .hasMessage("no answer from " + daemon.address() + " within 3 s");
+        }
+    }
+
+    @Test
+    void theTextOfAnotherHostStaysTextInAnError() {
+        String text = "a\u001b[2J\nb\u202e";
+        String escaped = "a\\u001b[2J\\nb\\u202e";
+        daemon.withWaitsThatTimeOut(FakeDaemon.receipts(1, 2, text));
+        daemon.on(STATUS, (request, connection) -> connection.reply(request, FakeDaemon.failure(text, 0)));
+        try (RumorClient client = connect(LONG_TIMEOUT)) {
+            assertThat(failureOf(client::status)).hasMessage(escaped);
+            Acknowledgement stored = client.broadcast("", bytes(""), Wait.all(LONG_TIMEOUT));
+            assertThat(failureOf(stored::orThrow)).hasMessageEndingWith(escaped);
+            ConsumerResult result = ConsumerResults.result(text, text, ConsumerResult.State.FAILED, text);
+            Handling handling = new Contents.OfHandling(stored.first(), List.of(result)).result();
+            assertThat(failureOf(handling::orThrow)).hasMessageEndingWith(String.join(" ", escaped, escaped, escaped));
         }
     }
 

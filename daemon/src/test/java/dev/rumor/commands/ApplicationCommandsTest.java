@@ -159,20 +159,22 @@ class ApplicationCommandsTest {
     }
 
     @Test
-    void aFunctionThatThrowsFailsOnlyItsRecord() {
+    void aFunctionThatThrowsFailsItsRecordAndCausesAGap() {
         List<String> purged = new CopyOnWriteArrayList<>();
         Consumer<ReceivedRecord> purge = record -> purged.add(record.text().orElseThrow());
         ConsumerOptions options = ConsumerOptions.of("purge", "cache.*").temporary();
+        AtomicInteger gaps = new AtomicInteger();
         List<RunningConsumer> consumers = List.of(
-                closeLater(client.consume(options, purge, purged::clear)),
-                closeLater(n2.consume(options, purge, purged::clear)));
+                closeLater(client.consume(options, purge, gaps::incrementAndGet)),
+                closeLater(n2.consume(options, purge, gaps::incrementAndGet)));
 
         assertThatThrownBy(() -> client.broadcastHandled("cache.pages", new byte[] {-1}, LONG)
                         .orThrow())
                 .hasMessageContainingAll("n1 purge failed: NoSuchElementException", "n2 purge failed");
         client.broadcastHandled("cache.pages", "/prices".getBytes(UTF_8), LONG).orThrow();
         assertThat(purged).containsExactly("/prices", "/prices");
-        assertThat(consumers).allMatch(RunningConsumer::isConnected);
+        assertThat(gaps).hasValue(2);
+        await().untilAsserted(() -> assertThat(consumers).allMatch(RunningConsumer::isConnected));
         assertThatThrownBy(
                         () -> client.broadcastHandled("news", new byte[0], LONG).orThrow())
                 .hasMessageEndingWith("no program uses it");
@@ -210,6 +212,6 @@ class ApplicationCommandsTest {
         assertThat(blocked.isHandled()).isFalse();
         canClear.set(true);
         client.awaitHandling(blocked.id(), LONG).orThrow();
-        assertThat(purge.isConnected()).isTrue();
+        await().until(purge::isConnected);
     }
 }

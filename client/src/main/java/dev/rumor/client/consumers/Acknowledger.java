@@ -4,7 +4,9 @@ import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.wire.CursorTracker;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -54,6 +56,8 @@ public final class Acknowledger {
 
     /// A single acknowledgement leaves at once. Without this pause, those of a flood would cost as much as the records.
     private static final long PAUSE_MILLIS = 2;
+
+    private static final Duration CLOSE_TIME = Duration.ofSeconds(2);
 
     private final Sender sender;
     private final Executor afterPause;
@@ -143,6 +147,11 @@ public final class Acknowledger {
             sendNext();
         }
         return result.join();
+    }
+
+    /// Like [#flush], but does not keep a closing program waiting for a node that hangs.
+    public void flushBriefly() {
+        DaemonThreads.tryFor(CLOSE_TIME, "rumor-flush", this::flush);
     }
 
     private void sendNext() {

@@ -1,10 +1,10 @@
 package dev.rumor.client.consumers;
 
+import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordConsumer;
-import dev.rumor.client.RumorException;
 import dev.rumor.client.RunningConsumer;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,62 +14,61 @@ import org.jspecify.annotations.NullMarked;
 
 /// Passes the events of a consumer to the application, and acknowledges each one after its call.
 @NullMarked
-public final class CallbackConsumer extends ReopeningThread<RecordConsumer> implements RunningConsumer {
+public final class CallbackConsumer extends ReopeningThread<CallbackConsumer.RecordSource> implements RunningConsumer {
 
-    /// A consumer that learns only after its start whether it has missed records.
-    public interface Settling {
-        boolean isSettled();
-    }
+    /// The records from a daemon or from an embedded node.
+    public interface RecordSource extends RecordConsumer, Source {}
 
-    private final Function<Consumer<String>, RecordConsumer> opener;
+    private static final int MAX_PAUSE_SECONDS = 60;
+
+    private final boolean isTemporary;
     private final Consumer<ReceivedRecord> onRecord;
     private final Runnable onGap;
     private volatile boolean hasGap;
-    private volatile boolean isOutOfContact;
+
+    /// Follows the next failure of a durable consumer.
+    private int pauseSeconds = 1;
 
     private CallbackConsumer(
-            String name,
-            Function<Consumer<String>, RecordConsumer> opener,
+            ConsumerOptions options,
+            Function<Consumer<String>, RecordSource> opener,
+            Runnable endProcess,
             Consumer<ReceivedRecord> onRecord,
             Runnable onGap) {
-        super("the consumer " + name);
-        this.opener = opener;
+        super("the consumer " + options.name(), opener, endProcess);
+        this.isTemporary = options.isTemporary();
         this.onRecord = Objects.requireNonNull(onRecord, "onRecord");
         this.onGap = Objects.requireNonNull(onGap, "onGap");
     }
 
     /// @param opener gets the log
+    /// @param endProcess runs when the application can no longer see a lease
     public static RunningConsumer start(
-            String name,
-            Function<Consumer<String>, RecordConsumer> opener,
+            ConsumerOptions options,
+            Function<Consumer<String>, RecordSource> opener,
+            Runnable endProcess,
             Consumer<ReceivedRecord> onRecord,
             Runnable onGap) {
-        CallbackConsumer consumer = new CallbackConsumer(name, opener, onRecord, onGap);
+        CallbackConsumer consumer = new CallbackConsumer(options, opener, endProcess, onRecord, onGap);
         consumer.start();
-        return consumer;
-    }
-
-    @Override
-    RecordConsumer open() {
-        RecordConsumer consumer = opener.apply(this::log);
-        isOutOfContact = false;
-        consumer.onContactChange(time -> isOutOfContact = time.isPresent());
+        consumer.awaitLease();
         return consumer;
     }
 
     /// The daemon can have forgotten an earlier source, and does not know that this one continues it.
     @Override
-    void read(RecordConsumer consumer, boolean isFirst) {
+    void read(RecordSource consumer, boolean isFirst) {
         try {
-            if (!isFirst && !passGap(reason -> {})) {
+            if (!isFirst && !passGap(consumer, reason -> {})) {
                 return;
             }
-            while (consumer.hasNext()) {
+            while (consumer.hasNext() && !isClosed()) {
                 ReadEvent event = consumer.next();
-                if (event instanceof ReadEvent.Received received) {
-                    Optional<String> failure = call(() -> onRecord.accept(received.record()));
-                    consumer.acknowledge(event, failure.map(Outcome::failed).orElse(Outcome.HANDLED));
-                } else if (passGap(reason -> consumer.acknowledge(event, Outcome.retrying(reason)))) {
+                if (event instanceof ReadEvent.Received received && isTemporary) {
+                    passOnce(consumer, received);
+                } else if (event instanceof ReadEvent.Received received) {
+                    passUntilHandled(consumer, received);
+                } else if (passGap(consumer, reason -> consumer.acknowledge(event, Outcome.retrying(reason)))) {
                     consumer.acknowledge(event);
                 }
             }
@@ -78,34 +77,49 @@ public final class CallbackConsumer extends ReopeningThread<RecordConsumer> impl
         }
     }
 
+    /// After a failure, the application can still have the data that the record has outdated.
+    private void passOnce(RecordConsumer consumer, ReadEvent.Received event) {
+        Optional<String> failure = call(() -> onRecord.accept(event.record()));
+        hasGap = failure.isPresent();
+        consumer.acknowledge(event, failure.map(Outcome::failed).orElse(Outcome.HANDLED));
+        if (failure.isPresent()) {
+            passGap(consumer, reason -> {});
+        }
+    }
+
+    /// Also returns when the connection is lost, because the next one delivers the record again.
+    private void passUntilHandled(RecordConsumer consumer, ReadEvent.Received event) {
+        Runnable attempt = () -> onRecord.accept(event.record());
+        for (Optional<String> failure = call(attempt); failure.isPresent(); failure = call(attempt)) {
+            consumer.acknowledge(event, Outcome.retrying(failure.get()));
+            int seconds = pauseSeconds;
+            pauseSeconds = Math.min(2 * seconds, MAX_PAUSE_SECONDS);
+            for (int k = 0; k < seconds; k++) {
+                if (!pause() || !consumer.isConnected()) {
+                    return;
+                }
+            }
+        }
+        pauseSeconds = 1;
+        consumer.acknowledge(event);
+    }
+
     /// No later record may count as handled while the application has outdated data. Returns false after [#close].
-    private boolean passGap(Consumer<String> failures) {
+    private boolean passGap(RecordConsumer consumer, Consumer<String> failures) {
         hasGap = true;
         for (Optional<String> failure = call(onGap); failure.isPresent(); failure = call(onGap)) {
             failures.accept(failure.get());
             if (!pause()) {
                 return false;
             }
+            consumer.isConnected(); // throws after a takeover or a removal
         }
         hasGap = false;
         return true;
     }
 
     @Override
-    void close(RecordConsumer consumer) {
-        consumer.close();
-    }
-
-    @Override
     public boolean isConnected() {
-        try {
-            return source().filter(RecordConsumer::isConnected)
-                            .filter(each -> !(each instanceof Settling remote) || remote.isSettled())
-                            .isPresent()
-                    && !hasGap
-                    && !isOutOfContact;
-        } catch (RumorException takenOver) {
-            return false;
-        }
+        return hasLease() && !hasGap;
     }
 }

@@ -25,53 +25,48 @@ import org.jspecify.annotations.NullMarked;
 public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> implements WatchedValues {
 
     /// The keys from a daemon or from an embedded node, beginning with all values.
-    public interface KeySource {
+    public interface KeySource extends Source {
 
         /// Waits for the next event; empty after the end.
         Optional<KeyEvent> next();
 
         /// @param refusal empty if the application has accepted the values at this cursor
         void acknowledge(String cursor, String refusal);
-
-        boolean isConnected();
-
-        void close();
     }
 
     private final String prefix;
-    private final Function<Consumer<String>, KeySource> opener;
     private final Consumer<Map<String, KeyValue>> onChange;
     private final CountDownLatch accepted = new CountDownLatch(1);
     private volatile Map<String, KeyValue> shown = Map.of();
     private volatile String refusal = "";
 
-    /// Whether the present source has sent all values.
-    private volatile boolean isComplete;
-
     private ValueWatch(
             String prefix,
             String name,
             Function<Consumer<String>, KeySource> opener,
+            Runnable endProcess,
             Consumer<Map<String, KeyValue>> onChange) {
-        super("the watch " + ConsumerOptions.checkName(name, "a watch"));
+        super("the watch " + ConsumerOptions.checkName(name, "a watch"), opener, endProcess);
         this.prefix = Objects.requireNonNull(prefix, "prefix");
-        this.opener = opener;
         this.onChange = Objects.requireNonNull(onChange, "onChange");
     }
 
     /// Waits for values that the application accepts, because a rollout withdraws refused ones within moments.
     ///
     /// @param opener gets the log
+    /// @param endProcess runs when the application can no longer see a lease
     public static WatchedValues start(
             String prefix,
             String name,
             Function<Consumer<String>, KeySource> opener,
+            Runnable endProcess,
             Consumer<Map<String, KeyValue>> onChange,
             Duration timeout) {
-        ValueWatch watch = new ValueWatch(prefix, name, opener, onChange);
+        ValueWatch watch = new ValueWatch(prefix, name, opener, endProcess, onChange);
         watch.start();
         try {
             if (watch.accepted.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                watch.awaitLease();
                 return watch;
             }
         } catch (InterruptedException e) {
@@ -86,12 +81,6 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
                         "the watch " + name + " has not got its values within " + Quantity.format(timeout))
                 : RumorException.of(
                         ErrorCode.INVALID, "the watch " + name + " has refused the current values: " + watch.refusal);
-    }
-
-    @Override
-    KeySource open() {
-        isComplete = false;
-        return opener.apply(this::log);
     }
 
     @Override
@@ -111,7 +100,6 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
                 refusal = hasChanged ? offer(received) : refusal;
                 hasChanged = false;
                 source.acknowledge(live.cursor(), refusal);
-                isComplete = true;
                 if (refusal.isEmpty()) {
                     accepted.countDown();
                 }
@@ -133,17 +121,12 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
     }
 
     @Override
-    void close(KeySource source) {
-        source.close();
-    }
-
-    @Override
     public Map<String, KeyValue> values() {
         return shown;
     }
 
     @Override
     public boolean isConnected() {
-        return source().filter(KeySource::isConnected).isPresent() && isComplete;
+        return hasLease();
     }
 }

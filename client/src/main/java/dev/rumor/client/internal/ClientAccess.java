@@ -8,6 +8,7 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.Subscription;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.consumers.ClientProcess;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-/// The methods of public types that only the commands call.
+/// The methods of public types that only the commands and the embedded node call.
 
 @NullMarked
 public interface ClientAccess {
@@ -35,6 +36,9 @@ public interface ClientAccess {
 
     /// Waits for a record that the daemon may have lost since it has confirmed it.
     Handling awaitHandling(RumorClient client, SentRecord sent, Duration within);
+
+    /// A request has reached its deadline, and may have had its effect.
+    RumorException timedOut(String message);
 
     RecordConsumer consume(
             RumorClient client,

@@ -1,6 +1,9 @@
 package dev.rumor.client.internal;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /// Threads that do not keep a program running. Java 17 has no builder for them.
@@ -21,5 +24,13 @@ public final class DaemonThreads {
         Thread thread = named(name).newThread(task);
         thread.start();
         return thread;
+    }
+
+    /// Waits at most this long for a task that can hang, and ignores its failure and interrupts.
+    public static void tryFor(Duration limit, String name, Runnable task) {
+        CompletableFuture.runAsync(task, each -> start(name, each))
+                .handle((done, failure) -> true)
+                .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 }

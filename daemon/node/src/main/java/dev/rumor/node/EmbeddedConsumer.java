@@ -9,10 +9,11 @@ import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
-import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.consumers.Acknowledger;
+import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
@@ -31,13 +32,20 @@ import org.jspecify.annotations.NullMarked;
 /// A consumer of the application that contains the node. The node prepares one batch while the application handles the
 /// previous one.
 @NullMarked
-final class EmbeddedConsumer implements RecordConsumer {
+final class EmbeddedConsumer implements CallbackConsumer.RecordSource {
 
-    private record Link(ConsumerStream stream, Acknowledger acknowledger) {}
+    private record Link(ConsumerStream stream, Acknowledger acknowledger, StreamLease lease) {
+
+        void close() {
+            lease.end();
+            stream.close();
+        }
+    }
 
     private final EmbeddedSession session;
     private final ConsumerOptions options;
     private final ClientProcess process;
+    private final Runnable afterClose;
     private final ContactChanges contact = new ContactChanges();
     private final CursorTracker position = new CursorTracker("");
     private volatile Link link;
@@ -45,12 +53,13 @@ final class EmbeddedConsumer implements RecordConsumer {
     private Iterator<ReadEvent> events = Collections.emptyIterator();
     private volatile boolean isClosed;
 
-    EmbeddedConsumer(EmbeddedSession session, ConsumerOptions options) {
+    EmbeddedConsumer(EmbeddedSession session, ConsumerOptions options, ClientProcess process, Runnable afterClose) {
         this.session = session;
         this.options = options;
-        this.process = ClientProcess.create("", options.isTemporary());
+        this.process = process;
+        this.afterClose = afterClose;
         this.link = open(false);
-        this.nextBatch = request(link.stream);
+        this.nextBatch = request(link);
     }
 
     private Link open(boolean resumes) {
@@ -60,12 +69,21 @@ final class EmbeddedConsumer implements RecordConsumer {
         long owner = process.isTemporary() ? process.id() : 0;
         Acknowledger.Sender sender = (batch, awaitsSave) ->
                 session.consumers().acknowledge(options.name(), owner, number, batch, awaitsSave);
-        return new Link(stream, new Acknowledger(sender, Runnable::run, stream::close));
+        StreamLease lease = new StreamLease();
+        if (process.lease() != ClientProcess.Lease.NONE) {
+            lease.keepRenewing(millis -> EmbeddedPrograms.renew(session, process, lease, millis));
+        }
+        return new Link(stream, new Acknowledger(sender, Runnable::run, stream::close), lease);
     }
 
-    private static CompletableFuture<RecordBatch> request(ConsumerStream stream) {
+    private static CompletableFuture<RecordBatch> request(Link source) {
         CompletableFuture<RecordBatch> batch = new CompletableFuture<>();
-        stream.next(batch::complete);
+        source.stream.next(next -> {
+            if (next.isLast()) {
+                source.lease.end();
+            }
+            batch.complete(next);
+        });
         return batch;
     }
 
@@ -95,7 +113,7 @@ final class EmbeddedConsumer implements RecordConsumer {
 
     private void receive(RecordBatch batch) {
         if (!batch.isLast()) {
-            nextBatch = request(link.stream);
+            nextBatch = request(link);
             position.update(batch.startCursor());
             events = batch.steps().iterator();
             contact.update(session.outOfContact());
@@ -105,6 +123,7 @@ final class EmbeddedConsumer implements RecordConsumer {
     }
 
     private void ended(NodeException reason) {
+        link.lease.end();
         events = Collections.emptyIterator();
         if (isClosed || reason.code() == ErrorCode.STOPPED) {
             isClosed = true;
@@ -112,9 +131,9 @@ final class EmbeddedConsumer implements RecordConsumer {
             throw Rumor.translate(reason);
         } else {
             link = open(true);
-            nextBatch = request(link.stream);
+            nextBatch = request(link);
             if (isClosed) {
-                link.stream.close();
+                link.close();
             }
         }
     }
@@ -151,6 +170,11 @@ final class EmbeddedConsumer implements RecordConsumer {
     }
 
     @Override
+    public StreamLease lease() {
+        return link.lease;
+    }
+
+    @Override
     public void acknowledge(ReadEvent event, Outcome outcome) {
         link.acknowledger.acknowledge(event, outcome);
     }
@@ -167,8 +191,9 @@ final class EmbeddedConsumer implements RecordConsumer {
 
     @Override
     public void close() {
-        flush();
+        link.acknowledger.flushBriefly();
         isClosed = true;
-        link.stream.close();
+        link.close();
+        afterClose.run();
     }
 }

@@ -1,60 +1,60 @@
 package dev.rumor.node;
 
-import dev.rumor.api.Callbacks;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NamedWatch;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.consumers.ValueWatch;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// The keys of the node for a watch with a name of the application that contains it.
 @NullMarked
 final class EmbeddedKeySource implements ValueWatch.KeySource {
 
-    private static final int SIGNAL_SECONDS = 5;
+    private record Link(NamedWatch watch, StreamLease lease) {}
+
     private static final long REOPEN_NANOS = 100_000_000;
 
     private final EmbeddedSession session;
-    private final Supplier<NamedWatch> opener;
-    private volatile NamedWatch watch;
+    private final String prefix;
+    private final String name;
+    private final ClientProcess process;
+    private volatile Link link;
     private Iterator<KeyEvent> events = Collections.emptyIterator();
     private volatile boolean hasEnded;
 
-    EmbeddedKeySource(EmbeddedSession session, String prefix, String name) {
-        ClientProcess process = ClientProcess.create("", true);
+    EmbeddedKeySource(EmbeddedSession session, String prefix, String name, ClientProcess process) {
         this.session = session;
-        this.opener = () -> Rumor.await(session.jobs().watch(name, prefix, process, true));
-        this.watch = Rumor.await(session.jobs().watch(name, prefix, process, false));
-        signalLater();
+        this.prefix = prefix;
+        this.name = name;
+        this.process = process;
+        this.link = open(false);
     }
 
-    /// The application is alive also while its function runs.
-    private void signalLater() {
-        CompletableFuture.delayedExecutor(SIGNAL_SECONDS, TimeUnit.SECONDS, Callbacks::startThread)
-                .execute(() -> {
-                    if (!hasEnded) {
-                        watch.signal();
-                        signalLater();
-                    }
-                });
+    private Link open(boolean resumes) {
+        NamedWatch watch = Rumor.await(session.jobs().watch(name, prefix, process, resumes));
+        StreamLease lease = new StreamLease();
+        lease.keepRenewing(millis -> {
+            watch.signal();
+            EmbeddedPrograms.renew(session, process, lease, millis);
+        });
+        return new Link(watch, lease);
     }
 
     @Override
     public Optional<KeyEvent> next() {
         while (!events.hasNext() && !hasEnded) {
             CompletableFuture<KeyBatch> requested = new CompletableFuture<>();
-            watch.next(requested::complete);
+            link.watch.next(requested::complete);
             KeyBatch batch = requested.join();
             events = batch.events().iterator();
             if (batch.isLast() && !hasEnded) {
@@ -66,11 +66,12 @@ final class EmbeddedKeySource implements ValueWatch.KeySource {
 
     /// The node ends a stream when it stops, and also if the stream may have lost a change.
     private void reopen() {
-        watch.close();
+        link.lease.end();
+        link.watch.close();
         LockSupport.parkNanos(REOPEN_NANOS);
         try {
             if (!session.isStopped()) {
-                watch = opener.get();
+                link = open(true);
                 events = List.<KeyEvent>of(new KeyEvent.Reset()).iterator();
                 return;
             }
@@ -82,17 +83,18 @@ final class EmbeddedKeySource implements ValueWatch.KeySource {
 
     @Override
     public void acknowledge(String cursor, String refusal) {
-        watch.acknowledge(cursor, refusal);
+        link.watch.acknowledge(cursor, refusal);
     }
 
     @Override
-    public boolean isConnected() {
-        return !hasEnded && !session.isStopped() && session.outOfContact().isEmpty();
+    public StreamLease lease() {
+        return link.lease;
     }
 
     @Override
     public void close() {
         hasEnded = true;
-        watch.closedByProgram();
+        link.lease.end();
+        link.watch.closedByProgram();
     }
 }

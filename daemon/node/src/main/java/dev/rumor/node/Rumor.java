@@ -1,5 +1,6 @@
 package dev.rumor.node;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
 import static java.util.Objects.requireNonNull;
 
 import dev.rumor.api.Callbacks;
@@ -50,8 +51,8 @@ import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.WatchedValues;
-import dev.rumor.client.consumers.CallbackConsumer;
-import dev.rumor.client.consumers.ValueWatch;
+import dev.rumor.client.internal.CallDeadline;
+import dev.rumor.client.text.Quantity;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.Settings;
 import java.io.IOException;
@@ -86,10 +87,12 @@ public final class Rumor implements AutoCloseable {
 
     private final StartedNode node;
     private final EmbeddedSession session;
+    private final EmbeddedPrograms programs;
 
     Rumor(StartedNode node) {
         this.node = node;
         this.session = node.session();
+        this.programs = new EmbeddedPrograms(session);
     }
 
     /// Starts a node. You can broadcast immediately: the records wait in memory until the node is ready.
@@ -162,6 +165,17 @@ public final class Rumor implements AutoCloseable {
         }));
     }
 
+    /// Ends a wait at its deadline, also if the event loop or the disk hangs.
+    ///
+    /// @param within zero for a request without a time limit
+    private static <T> CompletableFuture<T> limit(Duration within, CompletableFuture<T> answer) {
+        if (within.isZero()) {
+            return answer;
+        }
+        return CallDeadline.after(within)
+                .limit(answer, () -> ACCESS.timedOut("no answer from the node within " + Quantity.format(within)));
+    }
+
     static RumorException translate(NodeException failure) {
         RumorException refused = RumorException.of(failure.code(), failure.getMessage());
         return failure.valueRefusal()
@@ -211,8 +225,9 @@ public final class Rumor implements AutoCloseable {
     /// }
     /// ```
     public CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait) {
-        return throwIfInvalid(session.broadcast(
-                requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), requireNonNull(wait, "wait")));
+        return throwIfInvalid(limit(
+                requireNonNull(wait, "wait").within(),
+                session.broadcast(requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), wait)));
     }
 
     /// Calls the consumer once for each new record. Records of the same origin arrive in their order. The node
@@ -265,20 +280,20 @@ public final class Rumor implements AutoCloseable {
     ///
     /// @throws RumorException if the consumer is new, and the node has never reached its cluster
     public RecordConsumer consume(ConsumerOptions options) {
-        return new EmbeddedConsumer(session, requireNonNull(options, "options"));
+        return programs.consume(requireNonNull(options, "options"));
     }
 
     /// See [dev.rumor.client.RumorClient#consume(ConsumerOptions, Consumer, Runnable)]. It ends when the node
     /// stops.
     public RunningConsumer consume(ConsumerOptions options, Consumer<ReceivedRecord> onRecord, Runnable onGap) {
-        return CallbackConsumer.start(
-                requireNonNull(options, "options").name(), _ -> consume(options), onRecord, onGap);
+        return programs.consume(requireNonNull(options, "options"), onRecord, onGap);
     }
 
     /// See [dev.rumor.client.RumorClient#broadcastHandled].
     public CompletableFuture<Handling> broadcastHandled(String topic, byte[] payload, Duration within) {
-        return throwIfInvalid(session.broadcastHandled(
-                requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), requireNonNull(within, "within")));
+        return throwIfInvalid(limit(
+                requireNonNull(within, "within"),
+                session.broadcastHandled(requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), within)));
     }
 
     /// See [dev.rumor.client.RumorClient#handling].
@@ -288,8 +303,9 @@ public final class Rumor implements AutoCloseable {
 
     /// See [dev.rumor.client.RumorClient#awaitHandling(RecordId, Duration)].
     public CompletableFuture<Handling> awaitHandling(RecordId id, Duration within) {
-        return forApplication(session.consumers()
-                .await(requireNonNull(id, "id"), Optional.empty(), requireNonNull(within, "within")));
+        return forApplication(limit(
+                requireNonNull(within, "within"),
+                session.consumers().await(requireNonNull(id, "id"), Optional.empty(), within)));
     }
 
     /// See [dev.rumor.client.RumorClient#dismissFailures].
@@ -340,7 +356,7 @@ public final class Rumor implements AutoCloseable {
     /// Like [#write(List, Wait)], with a message for the history.
     public CompletableFuture<Acknowledgement> write(List<KeyChange> changes, String message, Wait wait) {
         requireNonNull(changes, "changes");
-        return forApplication(session.write(changes, note(message), requireNonNull(wait, "wait"))
+        return forApplication(limit(requireNonNull(wait, "wait").within(), session.write(changes, note(message), wait))
                 .thenApply(Session.Written::acknowledgement));
     }
 
@@ -389,8 +405,7 @@ public final class Rumor implements AutoCloseable {
     /// See [dev.rumor.client.RumorClient#watchValues(String, String, Consumer)]. It waits until the node is ready,
     /// and then up to ten seconds for values that `onChange` accepts. The watch ends when the node stops.
     public WatchedValues watchValues(String prefix, String name, Consumer<Map<String, KeyValue>> onChange) {
-        return ValueWatch.start(
-                prefix, name, _ -> new EmbeddedKeySource(session, prefix, name), onChange, Duration.ofSeconds(10));
+        return programs.watch(prefix, name, onChange);
     }
 
     /// Like [#watchValues(String, String, Consumer)], and accepts all values.
@@ -530,7 +545,8 @@ public final class Rumor implements AutoCloseable {
     /// Removes a rule. The result is empty if no rule has exactly this pattern.
     public CompletableFuture<Optional<Acknowledgement>> deleteSchema(String pattern, String message, Wait wait) {
         requireNonNull(pattern, "pattern");
-        return forApplication(session.schemas().delete(pattern, note(message), requireNonNull(wait, "wait")));
+        return forApplication(
+                limit(requireNonNull(wait, "wait").within(), session.schemas().delete(pattern, note(message), wait)));
     }
 
     // --- services
@@ -656,7 +672,8 @@ public final class Rumor implements AutoCloseable {
     }
 
     CompletableFuture<Void> stop() {
-        return session.stop(node.config().leavesAtStop())
+        return programs.giveUpLeases()
+                .thenCompose(_ -> session.stop(node.config().leavesAtStop()))
                 .handle((done, failure) -> node.ended())
                 .thenCompose(ended -> ended)
                 .exceptionally(failure -> null);

@@ -89,9 +89,9 @@ class MembershipCommandsTest {
     }
 
     @Test
-    void theTimeLimitOfLeaveExtendsTheTimeout() {
+    void leaveEndsAtItsDeadline() {
         daemon.on(AskedCase.LEAVE, (request, connection) -> {});
-        assertThat(Cli.run(daemon, "", "leave", "--within", "200ms", "--timeout", "2s"))
+        assertThat(Cli.run(daemon, "", "leave", "--within", "200ms", "--timeout", "1h"))
                 .isEqualTo(new Result(4, "", "rumor: no answer from " + daemon.address() + " within 2.2 s\n"));
     }
 
