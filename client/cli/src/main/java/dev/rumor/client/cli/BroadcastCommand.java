@@ -155,14 +155,20 @@ public final class BroadcastCommand extends ClientCommand {
         }
     }
 
+    /// The lines of a pipe keep the timeout, because they can have to wait for a slow member.
+    private ReconnectingClient connectForOne() {
+        node.endWithin(waitOptions.handledWithin().orElse(wait.within()));
+        return connect();
+    }
+
     private int broadcastText() {
-        try (ReconnectingClient client = connect()) {
+        try (ReconnectingClient client = connectForOne()) {
             return broadcastOne(client, text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
     private int broadcastWhole(InputStream input) {
-        try (ReconnectingClient client = connect()) {
+        try (ReconnectingClient client = connectForOne()) {
             int limit = (int) Math.min(client.current().status().limits().maxPayload(), RumorClient.MAX_PAYLOAD_BYTES);
             if (file == null && stdio.isInteractive()) {
                 stdio.writeError("Reading one record from standard input. Press Ctrl-D to finish.\n");

@@ -80,6 +80,7 @@ public final class DeleteCommand extends ClientCommand {
         require(prefix == null || !prefix.isEmpty(), "--prefix must not be empty");
         require(prefix != null || !dryRun, "--dry-run needs --prefix");
         Wait wait = waitOptions.toWait(spec);
+        node.endWithin(waitOptions.handledWithin().orElse(wait.within()));
         try (ReconnectingClient daemon = handled().connect(node)) {
             return prefix == null ? deleteKey(daemon, wait) : deletePrefix(daemon, wait);
         }

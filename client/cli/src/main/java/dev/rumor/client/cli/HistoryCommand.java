@@ -138,6 +138,7 @@ final class HistoryCommand extends ClientCommand {
                 return ExitCode.FAILED.number();
             }
         }
+        node.endWithin(purge ? wait.within() : Duration.ZERO);
         try (RumorClient client = node.connect()) {
             return purge ? purge(client, query, wait) : print(client, query);
         } finally {

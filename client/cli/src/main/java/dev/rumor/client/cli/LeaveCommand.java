@@ -49,6 +49,7 @@ public final class LeaveCommand extends ClientCommand {
 
     @Override
     public Integer call() {
+        node.endWithin(within);
         try (RumorClient client = node.connect()) {
             String name = client.leave(within);
             stdio.out().println(json ? new JsonObject().put("left", name) : name + " has left the cluster");

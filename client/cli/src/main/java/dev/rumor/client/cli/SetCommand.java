@@ -100,6 +100,7 @@ public final class SetCommand extends ClientCommand {
     public Integer call() throws IOException {
         checkUsage();
         Wait wait = waitOptions.toWait(spec);
+        node.endWithin(waitOptions.handledWithin().orElse(wait.within()));
         List<KeyChange> single = batch == null ? List.of(change()) : List.of();
         List<InputKey> lines = batch == null ? List.of() : KeyLines.readAll(batch);
         HandledKeys handled = new HandledKeys(waitOptions, json, stdio);

@@ -91,6 +91,7 @@ public final class StatusCommand extends ClientCommand {
         if (within.isPresent() && record == null) {
             throw usageError("--wait needs the ID of a record");
         }
+        within.ifPresent(node::endWithin);
         try (var daemon = new ReconnectingClient(node::connect, stdio::printError)) {
             RumorClient client = daemon.current();
             if (within.isPresent()) {

@@ -1,17 +1,25 @@
 package dev.rumor.client.cli.common;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.Handling;
 import dev.rumor.client.Member;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.internal.CallDeadline;
 import dev.rumor.client.internal.ConsumerResults;
+import dev.rumor.client.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -87,13 +95,26 @@ public final class ContinuedWait {
         }
     }
 
+    /// Another thread connects, because a daemon that has returned can hang for longer than the rest of the time.
     private void awaitDaemon() {
-        try {
+        Duration rest = Duration.ofMillis(Math.max(restMillis(), restartTime.toMillis()));
+        FutureTask<Boolean> connecting = new FutureTask<>(() -> {
             Thread.sleep(ReconnectingClient.PAUSE_MILLIS);
-            daemon.awaitDaemon(Duration.ofMillis(Math.max(restMillis(), restartTime.toMillis())));
+            daemon.awaitDaemon(rest);
+            return true;
+        });
+        DaemonThreads.start("rumor-reconnect", connecting);
+        try {
+            connecting.get(CallDeadline.after(rest).remainingNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RumorException known ? known : new IllegalStateException(e.getCause());
+        } catch (TimeoutException e) {
+            throw ACCESS.timedOut("the daemon has not answered again before the end of the wait");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw RumorException.failed("interrupted");
+        } finally {
+            connecting.cancel(true);
         }
     }
 

@@ -14,6 +14,7 @@ import java.net.ConnectException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractMap;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public final class NodeOptions {
 
     private static final Duration RETRY_TIME = Duration.ofSeconds(2);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+    /// A busy daemon can need this long for a first handshake.
+    private static final Duration MIN_TIMEOUT_OF_WAIT = Duration.ofSeconds(2);
 
     /// Picocli collects the values, because the option can be repeated.
     private final OptionSpec nodes = OptionSpec.builder("--node")
@@ -166,6 +170,16 @@ public final class NodeOptions {
     /// Empty unless the user has chosen a token.
     public Optional<Path> tokenFile() {
         return credentials.tokenFile();
+    }
+
+    /// Shortens the timeout to the time limit of a wait, so that a daemon that hangs before the wait does not outlast
+    /// it. Call this before connecting.
+    ///
+    /// @param within zero without a wait
+    public void endWithin(Duration within) {
+        if (!within.isZero()) {
+            timeout = Collections.min(List.of(timeout, Collections.max(List.of(within, MIN_TIMEOUT_OF_WAIT))));
+        }
     }
 
     public Duration timeout() {
