@@ -24,7 +24,7 @@ final class WriteWindow {
     /// Waits until the window has room, unless the caller is the event loop or is interrupted. The wait ends,
     /// because the node stores or refuses each write within a limited time.
     void acquire(long cost) {
-        if (bytes.get() >= MAX_BYTES && !node.isOnLoop()) {
+        if (cost > 0 && bytes.get() >= MAX_BYTES && !node.isOnLoop()) {
             awaitRoom();
         }
         bytes.addAndGet(cost);

@@ -78,13 +78,13 @@ final class ConsumerFeed implements ConsumerStream {
 
     /// Call this after an acknowledgement.
     void proceed() {
-        checkCaughtUp();
         if (endReason != null) {
             send(empty(true));
         } else if (receiver != null && !isReading && !isPaused && progress.pendingCount() < MAX_UNACKNOWLEDGED) {
             isReading = true;
             reader.next(this::received);
         }
+        checkCaughtUp();
     }
 
     private void received(RecordBatch batch) {
