@@ -69,7 +69,8 @@ public interface Consumers {
     CompletableFuture<List<String>> dismiss(String name, String host);
 
     /// Asks for a lease for the newest stream of a consumer or of a watch with a name, and is a sign of life. The node
-    /// grants it when the process has confirmed all that the node has now, and refuses it after 1.5 seconds. A newer
+    /// grants it when the process has confirmed all that the node has now, and refuses it after 1.5 seconds. A
+    newer
     /// request, or the end of the stream, cancels the future. Pass the result on to no other stream.
     ///
     /// @param timeMillis when the process has sent the request, on its own clock

@@ -1,20 +1,20 @@
 package dev.rumor.host;
 
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Finding;
+import dev.rumor.client.Handling;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.internal.DiagnosisResults;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.wire.frame.MalformedException;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-import dev.rumor.client.ConsumerResult;
-import dev.rumor.client.Handling;
-import dev.rumor.client.consumers.ConsumerMessages;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -106,12 +106,13 @@ public final class FailedWaits {
                 .toList();
         return causes.isEmpty()
                 ? List.of()
-                : List.of(DiagnosisResults.finding(
-                        Finding.Severity.WARNING,
-                        "waits",
-                        self,
-                        "its waits for programs keep failing, because of " + ReaderText.abridge(causes),
-                        "read the error of the wait, or run 'rumor consumers'; then repair or end the process that it names"));
+                : List.of(
+                        DiagnosisResults.finding(
+                                Finding.Severity.WARNING,
+                                "waits",
+                                self,
+                                "its waits for programs keep failing, because of " + ReaderText.abridge(causes),
+                                "read the error of the wait, or run 'rumor consumers'; then repair or end the process that it names"));
     }
 
     /// Call this method when a wait for jobs begins. Returns `done`, preceded by the counting.

@@ -1,12 +1,12 @@
 package dev.rumor.host;
 
-import dev.rumor.protocol.leases.Roll;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.MissingLogs;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.leases.Roll;
 import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.node.Node;

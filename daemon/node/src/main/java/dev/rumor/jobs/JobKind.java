@@ -1,17 +1,13 @@
 package dev.rumor.jobs;
 
-import dev.rumor.broadcasts.consumers.LoopPolling;
-import dev.rumor.host.feature.FeatureHost;
-import java.time.Duration;
-import java.util.function.BiPredicate;
-import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 import dev.rumor.broadcasts.consumers.ClusterConsumers;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
+import dev.rumor.broadcasts.consumers.LoopPolling;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.Pacing;
+import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.keys.watch.KeyWatchers;
 import dev.rumor.protocol.log.Origin;
@@ -19,9 +15,11 @@ import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.questions.JobCodec;
 import dev.rumor.wire.questions.JobCodec.Answer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -63,13 +61,15 @@ record JobKind(
         return keys.get().has(after)
                 && after.entrySet().stream()
                         .allMatch(each -> node.node().stored(each.getKey())
-                                >= Math.min(each.getValue(), node.subscriptions().logs().last(each.getKey())));
+                                >= Math.min(
+                                        each.getValue(),
+                                        node.subscriptions().logs().last(each.getKey())));
     }
 
     private byte[] encodeAnswers(JobCodec.Inquiry inquiry) {
         JobKeys current = keys.get();
-        Map<Long, Answer> answers = local.map(job ->
-                inquiry.after().map(after -> result(job, after, current)).orElseGet(job::status));
+        Map<Long, Answer> answers = local.map(
+                job -> inquiry.after().map(after -> result(job, after, current)).orElseGet(job::status));
         return JobCodec.encodeAnswers(
                 answers, isStored(inquiry) ? OptionalLong.of(registry.entries().hash()) : OptionalLong.empty());
     }

@@ -1,10 +1,9 @@
 package dev.rumor.jobs;
 
-import java.util.Collection;
-import java.util.function.LongSupplier;
 import dev.rumor.broadcasts.consumers.ProcessState;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.wire.entries.SavedProcess;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /// The processes of one job. A process that has crashed or lost its daemon still counts, so that another process of the

@@ -1,13 +1,11 @@
 package dev.rumor.jobs;
 
-import dev.rumor.host.feature.FeatureHost;
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.broadcasts.consumers.LeaseHolder;
 import dev.rumor.broadcasts.consumers.Awaited;
 import dev.rumor.broadcasts.consumers.ClusterConsumers;
 import dev.rumor.broadcasts.consumers.ConsumerFiles;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.broadcasts.consumers.ConsumerSaver;
+import dev.rumor.broadcasts.consumers.LeaseHolder;
 import dev.rumor.client.consumers.Pacing;
 import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.keys.replica.KeyValues;
@@ -67,7 +65,13 @@ public final class JobsFeature implements NodeFeature {
         registry = new ConsumerRegistry<>(
                 parts, new MemberEntries.Kind<>("jobs/", JobEntry::decode, JobEntry::encode, JobEntry::unknown));
         local = new LocalJobs(
-                parts.name(), new ToNode(), System::nanoTime, shown, () -> new WatchProgress(keys.watchers(), clusterName), new SerialExecutor("rumor-jobs"), log);
+                parts.name(),
+                new ToNode(),
+                System::nanoTime,
+                shown,
+                () -> new WatchProgress(keys.watchers(), clusterName),
+                new SerialExecutor("rumor-jobs"),
+                log);
         List<SavedJob> saved = files.read(FILE, SavedJob::decode).orElse(List.of());
         local.restore(saved);
         registry.setLocal(local);

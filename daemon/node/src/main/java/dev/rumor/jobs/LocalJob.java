@@ -1,12 +1,12 @@
 package dev.rumor.jobs;
 
-import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.api.JobConnection;
 import dev.rumor.broadcasts.consumers.ProcessState;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus.State;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.wire.entries.JobEntry;
@@ -274,7 +274,8 @@ final class LocalJob {
         Answer answer = resultOfReports(contains);
         Stream<ProcessState> behind = Stream.concat(
                 processes.missing(),
-                reports().filter(each -> !contains.test(each.result().cursor()))
+                reports()
+                        .filter(each -> !contains.test(each.result().cursor()))
                         .flatMap(each -> processes.find(each.process().id()).stream()));
         return doubt(behind)
                 .filter(_ -> !ConsumerMessages.resultState(answer.state()).isFinal())

@@ -1,19 +1,19 @@
 package dev.rumor.jobs;
 
 import dev.rumor.api.Batches;
-import dev.rumor.api.KeyBatch;
-import dev.rumor.broadcasts.consumers.LeaseHolder;
-import dev.rumor.broadcasts.consumers.ProcessState;
-import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NodeException;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
+import dev.rumor.broadcasts.consumers.LeaseHolder;
+import dev.rumor.broadcasts.consumers.ProcessState;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.client.consumers.JobFiles;
 import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.consumers.Pacing;
@@ -82,7 +82,14 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     private OptionalLong reloadedNanos = OptionalLong.empty();
 
     /// @param searches runs the searches for the installed change in their order
-    LocalJobs(String self, Host host, LongSupplier nanos, Supplier<JobKeys> keys, Supplier<WatchProgress> newProgress, Executor searches, Logger log) {
+    LocalJobs(
+            String self,
+            Host host,
+            LongSupplier nanos,
+            Supplier<JobKeys> keys,
+            Supplier<WatchProgress> newProgress,
+            Executor searches,
+            Logger log) {
         this.self = self;
         this.host = host;
         this.nanos = nanos;
@@ -186,7 +193,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     public synchronized void endProcess(long process) {
         // The connection of a watch must not bring its process back.
         List.copyOf(connections).stream()
-                .filter(each -> each.process.id() == process && each.process.place().isEmpty())
+                .filter(each ->
+                        each.process.id() == process && each.process.place().isEmpty())
                 .forEach(each -> each.close("", true));
         endProcess(process, _ -> true);
         removeEnded();
@@ -430,7 +438,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
 
         Optional<LeaseHolder> holder(Predicate<String> grants) {
             WatchProgress stream = progress;
-            ProcessState state = job == null ? null : job.processes.find(process.id()).orElse(null);
+            ProcessState state =
+                    job == null ? null : job.processes.find(process.id()).orElse(null);
             if (stream == null || state == null) {
                 return Optional.empty();
             }
@@ -511,7 +520,14 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
             boolean hasChanged = own.update(
                     this,
                     new LocalJob.Report(
-                            entry, process, address, current.result(), current.activity(), problem, isWatching, reportNanos));
+                            entry,
+                            process,
+                            address,
+                            current.result(),
+                            current.activity(),
+                            problem,
+                            isWatching,
+                            reportNanos));
             if (hasChanged || !isKnown) {
                 // A job also runs if its node cannot write.
                 host.changed().whenComplete((_, _) -> registered.complete(null));

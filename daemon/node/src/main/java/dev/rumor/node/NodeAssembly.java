@@ -1,10 +1,10 @@
 package dev.rumor.node;
 
-import dev.rumor.broadcasts.consumers.ConsumerFiles;
-import dev.rumor.broadcasts.consumers.LeasesFeature;
 import dev.rumor.access.ClusterAccess;
+import dev.rumor.broadcasts.consumers.ConsumerFiles;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.broadcasts.consumers.ConsumersFeature;
+import dev.rumor.broadcasts.consumers.LeasesFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.doctor.RevokedSigners;
 import dev.rumor.host.CommitLag;
@@ -99,8 +99,8 @@ final class NodeAssembly {
         doctor.addFindings(leases.renewals()::findings);
         doctor.addFindings(() -> host.requests().failedWaits().findings(name));
         var parts = new ConsumerRegistry.Parts(host, name, keys, queries, leases, leavesAtStop);
-        ConsumersFeature consumers = new ConsumersFeature(
-                parts, files, client -> security == null || security.mayConnect(client), log);
+        ConsumersFeature consumers =
+                new ConsumersFeature(parts, files, client -> security == null || security.mayConnect(client), log);
         doctor.addFindings(consumers.findings()::all);
         RestartsFeature restarts = new RestartsFeature(host, name, keys.owned(), services, queries, log);
         JobsFeature jobs = new JobsFeature(parts, files, restarts::findOutage, log);

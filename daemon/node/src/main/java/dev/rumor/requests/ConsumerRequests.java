@@ -1,12 +1,12 @@
 package dev.rumor.requests;
 
-import dev.rumor.api.Renewal;
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.Consumers;
 import dev.rumor.api.NewRecord;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.RecordBatch;
+import dev.rumor.api.Renewal;
 import dev.rumor.broadcasts.consumers.AwaitedRecord;
 import dev.rumor.broadcasts.consumers.BatchResults;
 import dev.rumor.broadcasts.consumers.ClusterConsumers;
@@ -89,7 +89,10 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     public CompletableFuture<ConsumerStream> open(ConsumerOptions options, ConsumerConnection connection) {
         ConsumerClient client = client(connection, () -> TopicRights.denialOfAll(rights(), options.topics()));
         return session.start(answer -> {
-            client.denial().get().ifPresent(_ -> session.parts.processRefused(connection.process().id()));
+            client.denial()
+                    .get()
+                    .ifPresent(_ ->
+                            session.parts.processRefused(connection.process().id()));
             Checks.allow(client.denial().get());
             if (connection.process().id() == 0) {
                 throw new NodeException(ErrorCode.INVALID, "a consumer needs the id of its process");
@@ -137,7 +140,11 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     private ConsumerClient client(ConsumerConnection connection, Supplier<Optional<String>> denial) {
         return new ConsumerClient(
-                rights().name(), session.keys.client().remoteHost(), connection, session.keys.client() == ApplicationSession.APPLICATION, denial);
+                rights().name(),
+                session.keys.client().remoteHost(),
+                connection,
+                session.keys.client() == ApplicationSession.APPLICATION,
+                denial);
     }
 
     @Override
@@ -164,7 +171,8 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     @Override
     public CompletableFuture<Renewal> renew(long process, long timeMillis) {
-        return session.start(answer -> answer.runOnLoop(() -> local().leases().findHolder(process)
+        return session.start(answer -> answer.runOnLoop(() -> local().leases()
+                .findHolder(process)
                 .or(() -> session.parts.jobs().findHolder(process))
                 .ifPresentOrElse(
                         holder -> session.parts.leases().renewals().renew(process, holder, timeMillis, answer),

@@ -54,7 +54,10 @@ record JobRequests(ClientSession session) implements Jobs {
 
     @Override
     public Optional<JobConnection> connect(String name) {
-        return session.mayWatch() ? Optional.of(feature().local().connect(name, session.keys.client().remoteHost(), this::rights)) : Optional.empty();
+        return session.mayWatch()
+                ? Optional.of(
+                        feature().local().connect(name, session.keys.client().remoteHost(), this::rights))
+                : Optional.empty();
     }
 
     @Override

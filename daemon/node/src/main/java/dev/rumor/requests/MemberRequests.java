@@ -1,12 +1,8 @@
 package dev.rumor.requests;
 
-import dev.rumor.protocol.cluster.Removal;
-import dev.rumor.protocol.leases.Leases;
-import java.util.List;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Evicted;
-import dev.rumor.broadcasts.consumers.ConsumerRegistry.Departure;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Approval;
@@ -16,9 +12,12 @@ import dev.rumor.host.NodeState;
 import dev.rumor.keys.history.RequestChanges;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.leases.Leases;
 import dev.rumor.security.NodeSecurity;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -56,8 +55,8 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                     programs::resume);
         };
         // The request continues if the client goes away, so that the announcement does not outlast a failure.
-        answer.runOnLoop(() ->
-                programs.prepareLeave().thenRun(() -> parts.node().tryPost(leave)));
+        answer.runOnLoop(
+                () -> programs.prepareLeave().thenRun(() -> parts.node().tryPost(leave)));
     }
 
     private void checkPlace() {
@@ -113,13 +112,18 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                     "this node cannot reach a majority of the members, so it removes '" + name
                             + "' only if you force it (--force)");
         }
-        Optional<Removal> named =
-                removals.stream().filter(each -> isForced && each.origin().name().equals(name)).findAny();
+        Optional<Removal> named = removals.stream()
+                .filter(each -> isForced && each.origin().name().equals(name))
+                .findAny();
         if (named.isPresent() && !isPreview) {
             changes.add("evict", "member", name);
             checkPlace();
             leases.confirmRemovals();
-            parts.log().info("confirmed the removal of '{}' and of all other absent members, as requested by client {}", name, client.address());
+            parts.log()
+                    .info(
+                            "confirmed the removal of '{}' and of all other absent members, as requested by client {}",
+                            name,
+                            client.address());
             changes.finish(null);
         }
         named.ifPresent(each -> answer.succeeded(new Evicted(each.origin().toString(), false)));

@@ -1,6 +1,5 @@
 package dev.rumor.requests;
 
-import dev.rumor.broadcasts.consumers.LeasesFeature;
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.api.Authenticator;
 import dev.rumor.api.EmbeddedSession;
@@ -8,6 +7,7 @@ import dev.rumor.api.NodeApi;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
 import dev.rumor.broadcasts.consumers.ConsumersFeature;
+import dev.rumor.broadcasts.consumers.LeasesFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.NodeLoop;

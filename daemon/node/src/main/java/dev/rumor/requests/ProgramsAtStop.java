@@ -1,14 +1,14 @@
 package dev.rumor.requests;
 
-import org.jspecify.annotations.NullMarked;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import dev.rumor.broadcasts.consumers.ConsumerRegistry.Departure;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
+import dev.rumor.broadcasts.consumers.ConsumerRegistry.Departure;
 import dev.rumor.broadcasts.consumers.LoopPolling;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /// Tells the members which consumers and jobs of this node still count after its stop. It first ends the leases,
 /// because the members can leave a program out afterwards.

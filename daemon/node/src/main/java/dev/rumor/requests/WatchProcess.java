@@ -49,7 +49,10 @@ final class WatchProcess implements NamedWatch {
             throw NodeException.of(opened.exceptionNow());
         }
         this.gate = opened.resultNow();
-        this.job = session.parts.jobs().local().connect(name, session.keys.client().remoteHost(), session.keys.client()::rights);
+        this.job = session.parts
+                .jobs()
+                .local()
+                .connect(name, session.keys.client().remoteHost(), session.keys.client()::rights);
         this.state = session.parts.doctor().watchers().open(WatcherState.name(prefix, name), true, false);
     }
 

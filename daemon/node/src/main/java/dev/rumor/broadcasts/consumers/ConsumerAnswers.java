@@ -1,11 +1,9 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.protocol.log.Origin;
-import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.keys.replica.MemberEntries.Known;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.entries.ConsumerEntry;
@@ -19,12 +17,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -67,7 +67,11 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     private final Set<Held> held = new LinkedHashSet<>();
     private boolean isCheckPosted;
 
-    ConsumerAnswers(LocalConsumers local, LocalConsumer.Context context, LongSupplier entriesHash, ToLongFunction<Origin> stored) {
+    ConsumerAnswers(
+            LocalConsumers local,
+            LocalConsumer.Context context,
+            LongSupplier entriesHash,
+            ToLongFunction<Origin> stored) {
         this.stored = stored;
         this.self = context.self();
         this.entriesHash = entriesHash;
@@ -94,7 +98,8 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
 
     /// A process that begins before the record arrives could get a lease without it, so its name has no result yet.
     private Stream<Result> results(Subject subject) {
-        boolean hasArrived = context.subscriptions().logs().last(subject.origin()) >= subject.numbers().getLast();
+        boolean hasArrived = context.subscriptions().logs().last(subject.origin())
+                >= subject.numbers().getLast();
         return local.all().stream()
                 .filter(each -> each.entry().topics().matches(subject.topic()))
                 .map(each -> each.result(subject))
@@ -140,7 +145,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
                                             .map(ConsumerAnswers::ofOtherRecord)
                                             .toList(),
                             ended,
-hash));
+                            hash));
                 });
     }
 

@@ -11,7 +11,11 @@ import java.util.function.Supplier;
 /// @param address see [dev.rumor.api.Principal#remoteHost]
 /// @param denial checks its current rights, on any thread
 public record ConsumerClient(
-        String name, String address, ConsumerConnection connection, boolean isInProcess, Supplier<Optional<String>> denial) {
+        String name,
+        String address,
+        ConsumerConnection connection,
+        boolean isInProcess,
+        Supplier<Optional<String>> denial) {
 
     ClientProcess process() {
         return connection.process();

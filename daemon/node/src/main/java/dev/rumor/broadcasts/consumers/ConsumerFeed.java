@@ -1,6 +1,5 @@
 package dev.rumor.broadcasts.consumers;
 
-import java.util.concurrent.CompletableFuture;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.RecordBatch;
@@ -13,6 +12,7 @@ import dev.rumor.protocol.log.Origin;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

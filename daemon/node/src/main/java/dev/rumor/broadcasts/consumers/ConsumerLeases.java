@@ -2,6 +2,7 @@ package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.leases.ProcessLease;
 import dev.rumor.wire.entries.ConsumerEntry;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import dev.rumor.client.consumers.ClientProcess.Lease;
 
 /// The leases of the processes of the [LocalConsumers].
 public final class ConsumerLeases {

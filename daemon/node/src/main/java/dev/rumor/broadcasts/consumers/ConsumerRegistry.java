@@ -1,19 +1,18 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.protocol.leases.LeasedEntry;
-import dev.rumor.protocol.leases.Leases;
-import dev.rumor.wire.entries.LeaseMark;
-import java.util.concurrent.ThreadLocalRandom;
-import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.client.Wait;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.keys.replica.MemberEntries;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.leases.LeasedEntry;
+import dev.rumor.protocol.leases.Leases;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.state.entry.Lifetime;
+import dev.rumor.wire.entries.LeaseMark;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.entries.SavedProcess;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -53,7 +53,12 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
 
     /// @param leavesAtStop whether the node is transient or ephemeral
     public record Parts(
-            FeatureHost node, String name, KeyValues keys, MemberQueries queries, LeasesFeature leases, boolean leavesAtStop) {}
+            FeatureHost node,
+            String name,
+            KeyValues keys,
+            MemberQueries queries,
+            LeasesFeature leases,
+            boolean leavesAtStop) {}
 
     /// The consumers or the jobs of this node.
     public interface Local<T> {
@@ -148,8 +153,9 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     }
 
     Stream<LeasedEntry> leased() {
-        return entries.all().flatMap(each -> each.entry().lifespan().lease().stream()
-                .map(mark -> new LeasedEntry(each.writer(), each.hash(), mark.term(), mark.silenceMillis())));
+        return entries.all()
+                .flatMap(each -> each.entry().lifespan().lease().stream()
+                        .map(mark -> new LeasedEntry(each.writer(), each.hash(), mark.term(), mark.silenceMillis())));
     }
 
     boolean isOfFormerMember(Known<T> known) {
@@ -175,7 +181,8 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     public boolean grants(String name) {
         Known<T> own = entries.of(parts.name()).get(name);
         return own != null
-                && own.entry().lifespan().leaseKind() == Objects.requireNonNull(local).lease(name)
+                && own.entry().lifespan().leaseKind()
+                        == Objects.requireNonNull(local).lease(name)
                 && parts.leases().leases().grants(own.hash());
     }
 
@@ -260,7 +267,8 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
             T unchanged = entry.with(lifespan(name, entry, serial));
             return unchanged.equals(before)
                     ? unchanged
-                    : entry.with(lifespan(name, entry, ThreadLocalRandom.current().nextLong()));
+                    : entry.with(
+                            lifespan(name, entry, ThreadLocalRandom.current().nextLong()));
         }
 
         private Lifespan lifespan(String name, T entry, long serial) {
@@ -269,7 +277,8 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
             Lease lease = own.lease(name);
             // After a departure, the running programs count for longer than their leases last. Only a cache needs its
             // mark, so that it ends sooner.
-            boolean isMarked = departure == Departure.NONE ? lease != Lease.NONE : lease == Lease.ENFORCED && own.hasLease();
+            boolean isMarked =
+                    departure == Departure.NONE ? lease != Lease.NONE : lease == Lease.ENFORCED && own.hasLease();
             return new Lifespan(
                     entry.lifespan().isTemporary(),
                     parts.node().node().settings().isEphemeral(),

@@ -13,10 +13,8 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.entries.ConsumerEntry;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +60,13 @@ public final class ConsumersFeature implements NodeFeature {
                 new MemberEntries.Kind<>(
                         "consumers/", ConsumerEntry::decode, ConsumerEntry::encode, ConsumerEntry::unknown));
         this.context = new LocalConsumer.Context(
-                parts.name(), host, host.subscriptions(), files, new ConsumerNotes(host, files, clock), clock, System::nanoTime);
+                parts.name(),
+                host,
+                host.subscriptions(),
+                files,
+                new ConsumerNotes(host, files, clock),
+                clock,
+                System::nanoTime);
         this.local = new LocalConsumers(context, registry, mayConnect, log);
         this.answers = new ConsumerAnswers(local, context, registry.entries()::hash, host.node()::stored);
         this.findings = new ConsumerFindings(context, local, parts.queries());

@@ -1,11 +1,11 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.protocol.leases.EntryQuorum;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.host.TypedQuestion;
+import dev.rumor.protocol.leases.EntryQuorum;
 import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.questions.ConsumerCodec;

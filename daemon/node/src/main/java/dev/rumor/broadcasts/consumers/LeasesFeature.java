@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-
 /// Connects the [Leases] to the node, and to the entries of the consumers and the jobs.
 public final class LeasesFeature implements NodeFeature, LeaseHost {
 

@@ -1,6 +1,5 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerResult.State;
@@ -11,6 +10,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.consumers.Attempt;
+import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerAck;
 import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.client.security.TrustedOrigins;
@@ -64,7 +64,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
             ConsumerFiles files,
             ConsumerNotes notes,
             LongSupplier clock,
- LongSupplier nanos) {
+            LongSupplier nanos) {
 
         /// The origin of the gaps whose records this node cannot name.
         Origin unknownOrigin() {
@@ -583,7 +583,14 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     ConsumerStatus status() {
         return doubt().map(text -> entry.status(
-                        context.self(), name, ConsumerStatus.State.STUCK, "out of contact: " + text, lag(), lastFailure, 0, 0))
+                        context.self(),
+                        name,
+                        ConsumerStatus.State.STUCK,
+                        "out of contact: " + text,
+                        lag(),
+                        lastFailure,
+                        0,
+                        0))
                 .orElseGet(this::ownStatus);
     }
 
@@ -652,7 +659,8 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     }
 
     private Result unacknowledged() {
-        return doubt().map(text -> Result.silent(entry.id(), "unknown: " + text)).orElseGet(this::unfinished);
+        return doubt().map(text -> Result.silent(entry.id(), "unknown: " + text))
+                .orElseGet(this::unfinished);
     }
 
     private Result unfinished() {

@@ -1,7 +1,5 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.protocol.leases.ProcessLease;
-import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerOptions;
@@ -9,6 +7,7 @@ import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.consumers.Attempt;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.client.consumers.ConsumerAck;
 import dev.rumor.client.consumers.JobFiles;
 import dev.rumor.client.text.Quantity;
@@ -119,7 +118,10 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     }
 
     public boolean exists(String name, long process) {
-        return find(name, process).filter(each -> !(each.process().isCache() && each.process().hasEnded())).isPresent()
+        return find(name, process)
+                        .filter(each ->
+                                !(each.process().isCache() && each.process().hasEnded()))
+                        .isPresent()
                 && !changes.containsKey(name);
     }
 
@@ -146,7 +148,8 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     /// A durable consumer gets another process only when the earlier one is no longer current.
     private CompletableFuture<Void> displace(ConsumerOptions options, ConsumerClient client) {
         LocalConsumer earlier = find(options.name(), client.process().id()).orElse(null);
-        if (options.isTemporary() || earlier != null && earlier.entry().lifespan().isTemporary()) {
+        if (options.isTemporary()
+                || earlier != null && earlier.entry().lifespan().isTemporary()) {
             return CompletableFuture.completedFuture(null);
         } else if (earlier == null) {
             return leases.awaitInherited(options.name());
@@ -158,35 +161,34 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     }
 
     private CompletableFuture<ConsumerStream> openNow(ConsumerOptions options, ConsumerClient client) {
-            if (closeReason != null || !leases.admits(client.process())) {
-                throw Objects.requireNonNullElseGet(closeReason, NodeException::stopped);
-            }
-            find(options.name(), client.process().id())
-                    .filter(each -> each.process().isCache())
-                    .ifPresent(this::endIfOver);
-            NamedConsumer named = consumers.get(options.name());
-            if (named != null && named.isTemporary() != options.isTemporary()) {
-                throw new NodeException(
-                        ErrorCode.INVALID,
-                        "the consumer '" + options.name() + "' is " + (named.isTemporary() ? "temporary" : "durable")
-                                + "; choose another name, or remove it with 'rumor consumers remove'");
-            }
-            Optional<ConsumerEntry> published = Optional.ofNullable(named).map(NamedConsumer::entry);
-            Optional<LocalConsumer> existing =
-                    find(options.name(), client.process().id());
-            existing.filter(_ -> options.isTemporary()).ifPresent(each -> prepareTakeOver(each, options, client));
-            LocalConsumer consumer = existing.orElseGet(() -> create(options, client));
-            return store(consumer, consumer.entry().with(client.name(), options), published, existing.isEmpty())
-                    .whenComplete((_, failure) -> {
-                        if (failure != null
-                                && existing.isEmpty()
-                                && NodeException.of(failure).code() != ErrorCode.OUTCOME_UNKNOWN) {
-                            drop(consumer, removed(consumer.name()));
-                        } else if (failure != null && existing.isEmpty()) {
-                            consumer.process().disconnected(false);
-                        }
-                    })
-                    .thenApply(_ -> connect(consumer, client, existing.isEmpty()));
+        if (closeReason != null || !leases.admits(client.process())) {
+            throw Objects.requireNonNullElseGet(closeReason, NodeException::stopped);
+        }
+        find(options.name(), client.process().id())
+                .filter(each -> each.process().isCache())
+                .ifPresent(this::endIfOver);
+        NamedConsumer named = consumers.get(options.name());
+        if (named != null && named.isTemporary() != options.isTemporary()) {
+            throw new NodeException(
+                    ErrorCode.INVALID,
+                    "the consumer '" + options.name() + "' is " + (named.isTemporary() ? "temporary" : "durable")
+                            + "; choose another name, or remove it with 'rumor consumers remove'");
+        }
+        Optional<ConsumerEntry> published = Optional.ofNullable(named).map(NamedConsumer::entry);
+        Optional<LocalConsumer> existing = find(options.name(), client.process().id());
+        existing.filter(_ -> options.isTemporary()).ifPresent(each -> prepareTakeOver(each, options, client));
+        LocalConsumer consumer = existing.orElseGet(() -> create(options, client));
+        return store(consumer, consumer.entry().with(client.name(), options), published, existing.isEmpty())
+                .whenComplete((_, failure) -> {
+                    if (failure != null
+                            && existing.isEmpty()
+                            && NodeException.of(failure).code() != ErrorCode.OUTCOME_UNKNOWN) {
+                        drop(consumer, removed(consumer.name()));
+                    } else if (failure != null && existing.isEmpty()) {
+                        consumer.process().disconnected(false);
+                    }
+                })
+                .thenApply(_ -> connect(consumer, client, existing.isEmpty()));
     }
 
     private void prepareTakeOver(LocalConsumer consumer, ConsumerOptions options, ConsumerClient client) {
@@ -637,7 +639,10 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
                 || find(consumer.name(), process.id()).orElse(null) != consumer) {
             return;
         } else if (process.isCache() && !process.isEnding()) {
-            log.info("ended {} of the cache '{}', whose lease has expired", process.label().orElse("a process"), consumer.name());
+            log.info(
+                    "ended {} of the cache '{}', whose lease has expired",
+                    process.label().orElse("a process"),
+                    consumer.name());
         }
         if (!process.place().isEmpty() && !process.isEnding() && !hasSuccessor(consumer)) {
             consumer.noteDropped("its sidecar has not returned");
@@ -646,15 +651,16 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         drop(
                 consumer,
                 new NodeException(
-                        ErrorCode.NOT_READY,
-"the temporary consumer has ended without a sign of life; connect again"));
+                        ErrorCode.NOT_READY, "the temporary consumer has ended without a sign of life; connect again"));
     }
 
     /// The node stops, so the temporary consumers whose programs have closed them or end with it end now.
     public void endClosed() {
         processes().stream()
                 .filter(each -> each.entry().lifespan().isTemporary()
-                        && (each.isInProcess() || !each.process().mayRun() || each.process().isCache() && !each.process().holdsLease()))
+                        && (each.isInProcess()
+                                || !each.process().mayRun()
+                                || each.process().isCache() && !each.process().holdsLease()))
                 .forEach(each -> drop(each, NodeException.stopped()));
     }
 

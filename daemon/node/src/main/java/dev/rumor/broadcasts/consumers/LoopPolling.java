@@ -23,7 +23,11 @@ public final class LoopPolling {
         if (condition.getAsBoolean()) {
             done.complete(null);
         } else {
-            node.loop().schedule(() -> check(node, condition, done, Math.min(2 * pause, MAX_PAUSE_MILLIS)), pause, TimeUnit.MILLISECONDS);
+            node.loop()
+                    .schedule(
+                            () -> check(node, condition, done, Math.min(2 * pause, MAX_PAUSE_MILLIS)),
+                            pause,
+                            TimeUnit.MILLISECONDS);
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.rumor.broadcasts.consumers;
 
-import java.util.function.LongSupplier;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.TopicPatterns;
@@ -18,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /// The consumers of this node that have one name, and so one entry: a durable one, or the processes of a temporary one.
@@ -194,7 +194,7 @@ final class NamedConsumer {
         List<Result> all = Stream.concat(
                         processes.stream()
                                 .filter(each -> !each.process().hasEnded())
-.filter(each -> each.entry().topics().matches(record.topic()))
+                                .filter(each -> each.entry().topics().matches(record.topic()))
                                 .map(each -> each.result(record)),
                         ofAwaited)
                 .filter(each -> !each.beganLater())

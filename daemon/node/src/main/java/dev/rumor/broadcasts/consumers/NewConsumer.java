@@ -27,7 +27,7 @@ record NewConsumer(
         ConsumerOptions options,
         ConsumerClient client,
         Optional<ConsumerEntry> earlier,
- boolean mayReplaceSidecar) {
+        boolean mayReplaceSidecar) {
 
     /// See [ConsumerNotes#isForgotten].
     Optional<String> place() {

@@ -1,8 +1,8 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.client.text.Quantity;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ClientProcess.Lease;
+import dev.rumor.client.text.Quantity;
 import dev.rumor.protocol.leases.ProcessLease;
 import dev.rumor.wire.entries.SavedProcess;
 import java.time.Duration;

@@ -135,7 +135,7 @@ public final class Renewals {
 
     // --- for operators
 
-    /// The requests that this node has refused although they were not the fault of the process. Any thread can call this.
+    /// The refusals that were not the fault of the process. Any thread can call this method.
     public long refusals() {
         return refusals;
     }
@@ -157,11 +157,13 @@ public final class Renewals {
 
     private Problem problem() {
         return switch (leases.refusal()) {
-            case NOT_SYNCHRONISED -> new Problem("does not have the keys of its cluster", "check its --seeds and its log");
+            case NOT_SYNCHRONISED ->
+                new Problem("does not have the keys of its cluster", "check its --seeds and its log");
             case OLD_CLUSTER ->
                 new Problem(
                         "needs the cluster version " + ClusterVersion.V0_8,
-                        "upgrade or evict " + ReaderText.abridge(node.node().status().heldBackBy())
+                        "upgrade or evict "
+                                + ReaderText.abridge(node.node().status().heldBackBy())
                                 + ", and remove --max-cluster-version");
             case NO_MAJORITY ->
                 new Problem(
@@ -185,6 +187,7 @@ public final class Renewals {
         return names.stream()
                 .findFirst()
                 .map(first -> "no majority has confirmed the removal of " + ReaderText.abridge(names)
-                        + "; if they are gone for good, run 'rumor evict --force " + first + "', which covers them all");
+                        + "; if they are gone for good, run 'rumor evict --force " + first
+                        + "', which covers them all");
     }
 }

@@ -1,8 +1,8 @@
 package dev.rumor.broadcasts.consumers;
 
-import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.client.internal.ConsumerResults;
 import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.wire.entries.Lifespan;
@@ -107,7 +107,8 @@ final class WaitResults<T extends ProgramEntry<T>> {
                 known.put(key, current);
             } else {
                 Lifespan lifespan = current.entry().lifespan();
-                boolean hasEnded = lifespan.isTemporary() && lifespan.hasEnded() || lifespan.leaseKind() == Lease.ENFORCED;
+                boolean hasEnded =
+                        lifespan.isTemporary() && lifespan.hasEnded() || lifespan.leaseKind() == Lease.ENFORCED;
                 gone.add(key);
                 set(key, hasEnded ? Result.ended(key.id()) : hostGone(key));
             }

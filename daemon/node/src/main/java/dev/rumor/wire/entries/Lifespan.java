@@ -9,7 +9,12 @@ import org.jspecify.annotations.NullMarked;
 
 /// How long a consumer or a job counts; see `LifespanValue` in consumers.proto.
 @NullMarked
-public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeaving, List<SavedProcess> processes, Optional<LeaseMark> lease) {
+public record Lifespan(
+        boolean isTemporary,
+        boolean isEphemeral,
+        boolean isLeaving,
+        List<SavedProcess> processes,
+        Optional<LeaseMark> lease) {
 
     public static final Lifespan DURABLE = new Lifespan(false, false, false, List.of(), Optional.empty());
     public static final Lifespan TEMPORARY = new Lifespan(true, false, false, List.of(), Optional.empty());
@@ -48,7 +53,9 @@ public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeavi
                         .setLeaving(isLeaving)
                         .addAllProcesses(
                                 processes.stream().map(SavedProcess::toProtobuf).toList()))
-                .map(value -> lease.map(each -> value.setLease(each.toProtobuf())).orElse(value).build());
+                .map(value -> lease.map(each -> value.setLease(each.toProtobuf()))
+                        .orElse(value)
+                        .build());
     }
 
     static Lifespan of(LifespanValue value) {
@@ -57,6 +64,6 @@ public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeavi
                 value.getEphemeral(),
                 value.getLeaving(),
                 value.getProcessesList().stream().map(SavedProcess::of).toList(),
- Optional.of(value.getLease()).filter(_ -> value.hasLease()).map(LeaseMark::of));
+                Optional.of(value.getLease()).filter(_ -> value.hasLease()).map(LeaseMark::of));
     }
 }

@@ -1,7 +1,7 @@
 package dev.rumor.wire.entries;
 
-import java.io.IOException;
 import dev.rumor.proto.entries.v1.RemovalsFile;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

@@ -32,11 +32,20 @@ public record SavedProcess(long id, String place, String phase, int seconds, lon
                 .setId(id)
                 .setPlace(place)
                 .setPhase(phase)
-                .setSeconds(seconds).setPid(pid).setLeased(lease != Lease.NONE).setCache(lease == Lease.ENFORCED)
+                .setSeconds(seconds)
+                .setPid(pid)
+                .setLeased(lease != Lease.NONE)
+                .setCache(lease == Lease.ENFORCED)
                 .build();
     }
 
     static SavedProcess of(ProcessValue value) {
-        return new SavedProcess(value.getId(), value.getPlace(), value.getPhase(), value.getSeconds(), value.getPid(), Lease.of(value.getLeased(), value.getCache()));
+        return new SavedProcess(
+                value.getId(),
+                value.getPlace(),
+                value.getPhase(),
+                value.getSeconds(),
+                value.getPid(),
+                Lease.of(value.getLeased(), value.getCache()));
     }
 }

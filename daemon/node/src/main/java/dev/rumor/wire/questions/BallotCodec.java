@@ -2,12 +2,12 @@ package dev.rumor.wire.questions;
 
 import dev.rumor.proto.peer.v2.LeasesAnswer;
 import dev.rumor.proto.peer.v2.LeasesQuery;
+import dev.rumor.protocol.leases.Ballot;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.ProtobufCodec;
 import dev.rumor.wire.records.OriginCodec;
-import dev.rumor.protocol.leases.Ballot;
-import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

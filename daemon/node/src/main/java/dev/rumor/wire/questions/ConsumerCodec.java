@@ -1,6 +1,5 @@
 package dev.rumor.wire.questions;
 
-import java.util.OptionalLong;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.rumor.client.ConsumerOptions;
@@ -27,6 +26,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -74,7 +74,13 @@ public final class ConsumerCodec {
     /// @param processes more than one only for a temporary consumer or job
     /// @param isSilent see [#silent]
     public record Result(
-            long id, ConsumerResult.State state, String description, String reply, boolean beganLater, int processes, boolean isSilent) {
+            long id,
+            ConsumerResult.State state,
+            String description,
+            String reply,
+            boolean beganLater,
+            int processes,
+            boolean isSilent) {
 
         public Result(long id, ConsumerResult.State state, String description, String reply, boolean beganLater) {
             this(id, state, description, reply, beganLater, 1, false);
@@ -97,7 +103,13 @@ public final class ConsumerCodec {
         /// A member can claim any number.
         public Result withProcesses(long count) {
             return new Result(
-                    id, state, description, reply, beganLater, Math.clamp(count, 1, ConsumerOptions.MAX_TEMPORARY), isSilent);
+                    id,
+                    state,
+                    description,
+                    reply,
+                    beganLater,
+                    Math.clamp(count, 1, ConsumerOptions.MAX_TEMPORARY),
+                    isSilent);
         }
 
         /// Whether another question would get the same answer.
@@ -106,7 +118,7 @@ public final class ConsumerCodec {
         }
     }
 
-    /// @param entriesHash see [dev.rumor.keys.replica.MemberEntries#hash]; empty if the member lacks the records
+    /// @param entriesHash see [dev.rumor.keys.replica.MemberEntries#hash]; empty without the records
     /// @param ended of former consumers and processes, by name
     public record Results(List<Result> all, Map<String, Result> ended, OptionalLong entriesHash) {}
 
@@ -181,7 +193,8 @@ public final class ConsumerCodec {
                 .setState(each.state().label())
                 .setDescription(each.description())
                 .setReply(each.reply())
-                .setBeganLater(each.beganLater()).setSilent(each.isSilent())
+                .setBeganLater(each.beganLater())
+                .setSilent(each.isSilent())
                 .setFurtherProcesses(each.processes() - 1));
         ended.forEach((name, each) -> answer.addEndedBuilder()
                 .setName(name)
@@ -225,7 +238,9 @@ public final class ConsumerCodec {
                         ConsumerMessages.resultState(result.getState()),
                         result.getDescription(),
                         result.getReply(),
-                        result.getBeganLater(), 1, result.getSilent())
+                        result.getBeganLater(),
+                        1,
+                        result.getSilent())
                 .withProcesses(result.getFurtherProcesses() + 1L);
     }
 

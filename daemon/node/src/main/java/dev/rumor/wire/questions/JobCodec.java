@@ -1,7 +1,6 @@
 package dev.rumor.wire.questions;
 
 import dev.rumor.client.ConsumerResult;
-import java.util.OptionalLong;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.JobMessages;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -146,9 +146,7 @@ public final class JobCodec {
                 LIMITS,
                 JobsReply.getDefaultInstance(),
                 reply -> new ConsumerCodec.Results(
-                        reply.getJobsList().stream()
-                                .map(JobCodec::result)
-.toList(),
+                        reply.getJobsList().stream().map(JobCodec::result).toList(),
                         Map.of(),
                         reply.hasEntriesHash() ? OptionalLong.of(reply.getEntriesHash()) : OptionalLong.empty()));
     }

@@ -79,10 +79,21 @@ class LocalConsumerTest {
         TcpHost host = AssembledNode.of(node).tcp();
         ConsumerFiles files = new ConsumerFiles(Optional.empty(), NOPLogger.NOP_LOGGER);
         var context = new LocalConsumer.Context(
-                "n1", host, host.subscriptions(), files, new ConsumerNotes(host, files, clock::get), clock::get, () -> clock.get() * 1_000_000);
+                "n1",
+                host,
+                host.subscriptions(),
+                files,
+                new ConsumerNotes(host, files, clock::get),
+                clock::get,
+                () -> clock.get() * 1_000_000);
         MemberQueries queries = new MemberQueries(new LoopQueryHost(host.node(), host::send, host.loop(), null));
         var parts = new ConsumerRegistry.Parts(
-                host, "n1", AssembledNode.of(node).api().keys(), queries, AssembledNode.of(node).api().leases(), true);
+                host,
+                "n1",
+                AssembledNode.of(node).api().keys(),
+                queries,
+                AssembledNode.of(node).api().leases(),
+                true);
         local = onLoop(() -> {
             var registry = new ConsumerRegistry<>(
                     parts,
@@ -292,7 +303,11 @@ class LocalConsumerTest {
 
     private ConsumerClient connect(long number) {
         var client = new ConsumerClient(
-                "web", "", new ConsumerConnection(new ClientProcess(1, "", false), number, false), false, Optional::empty);
+                "web",
+                "",
+                new ConsumerConnection(new ClientProcess(1, "", false), number, false),
+                false,
+                Optional::empty);
         stream = open(ConsumerOptions.of("purge"), client);
         return client;
     }
