@@ -1,10 +1,5 @@
 package dev.rumor.fuzz;
 
-import dev.rumor.proto.peer.v2.LeasesAnswer;
-import dev.rumor.proto.peer.v2.LeasesQuery;
-import dev.rumor.protocol.leases.Ballot;
-import dev.rumor.wire.questions.BallotCodec;
-import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -43,10 +38,13 @@ import dev.rumor.proto.peer.v2.ForgetQuery;
 import dev.rumor.proto.peer.v2.HandlingAnswer;
 import dev.rumor.proto.peer.v2.HandlingQuery;
 import dev.rumor.proto.peer.v2.JobsQuery;
+import dev.rumor.proto.peer.v2.LeasesAnswer;
+import dev.rumor.proto.peer.v2.LeasesQuery;
 import dev.rumor.proto.peer.v2.RestartsQuery;
 import dev.rumor.proto.peer.v2.TurnAnswer;
 import dev.rumor.proto.peer.v2.TurnQuery;
 import dev.rumor.proto.peer.v2.UsesQuery;
+import dev.rumor.protocol.leases.Ballot;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question.Topic;
@@ -56,6 +54,7 @@ import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.mapping.JobMapper;
 import dev.rumor.wire.questions.AccessCodec;
+import dev.rumor.wire.questions.BallotCodec;
 import dev.rumor.wire.questions.ConsumerCodec;
 import dev.rumor.wire.questions.DeployQueueCodec;
 import dev.rumor.wire.questions.DoctorCodec;
@@ -70,6 +69,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -306,7 +306,8 @@ class QuestionFuzzTest {
             ConsumerJson.consumers(all);
         });
         var change = ConsumerResults.change(RECORD, Instant.ofEpochMilli(1_000), "message", true);
-        byte[] jobs = JobCodec.encodeAnswers(Map.of(7L, new JobCodec.Answer("running", "", Optional.of(change))), OptionalLong.of(5));
+        byte[] jobs = JobCodec.encodeAnswers(
+                Map.of(7L, new JobCodec.Answer("running", "", Optional.of(change))), OptionalLong.of(5));
         use(ANSWERS, JobsReply.getDefaultInstance(), JobCodec::decodeResults, jobs, QuestionFuzzTest::checkResults);
         use(ANSWERS, JobsReply.getDefaultInstance(), JobCodec::decodeAnswers, jobs, answers -> {
             List<JobStatus> all = answers.values().stream()
@@ -327,7 +328,8 @@ class QuestionFuzzTest {
     private static void checkResults(ConsumerCodec.Results results) {
         assertThat(results.all())
                 .allMatch(each -> each.processes() >= 1 && each.processes() <= ConsumerOptions.MAX_TEMPORARY);
-        assertThat(ConsumerCodec.decodeResults(ConsumerCodec.encodeResults(results.all(), results.ended(), results.entriesHash())))
+        assertThat(ConsumerCodec.decodeResults(
+                        ConsumerCodec.encodeResults(results.all(), results.ended(), results.entriesHash())))
                 .hasValueSatisfying(again -> assertThat(again.all()).hasSameSizeAs(results.all()));
     }
 

@@ -68,10 +68,9 @@ public interface Consumers {
     /// Ends the findings about the failed and lost records of a consumer, with the rights and the result of [#remove].
     CompletableFuture<List<String>> dismiss(String name, String host);
 
-    /// Asks for a lease for the newest stream of a consumer or of a watch with a name, and is a sign of life. The node
-    /// grants it when the process has confirmed all that the node has now, and refuses it after 1.5 seconds. A
-    newer
-    /// request, or the end of the stream, cancels the future. Pass the result on to no other stream.
+    /// Asks for a lease for the newest stream of a consumer or of a watch with a name, and is a sign of life. The
+    /// node grants it when the process has confirmed all that the node has now, or refuses it after 1.5 seconds. A
+    /// newer request, or the end of the stream, cancels the future. Pass the result on to no other stream.
     ///
     /// @param timeMillis when the process has sent the request, on its own clock
     CompletableFuture<Renewal> renew(long process, long timeMillis);

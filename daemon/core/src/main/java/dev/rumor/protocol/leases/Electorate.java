@@ -1,15 +1,15 @@
 package dev.rumor.protocol.leases;
 
-import java.util.stream.Collector;
-import dev.rumor.protocol.log.Hash;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.log.Origin;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
 /// Decides who counts for a majority. The member list alone cannot, because a minority also admits and removes members.
@@ -49,8 +49,9 @@ public final class Electorate {
         if (confirmed.size() > 2 * absent.size()) {
             confirmed.retainAll(absent.stream().map(Removal::origin).collect(toSet()));
         }
-        unconfirmed =
-                absent.stream().filter(each -> !confirmed.contains(each.origin())).toList();
+        unconfirmed = absent.stream()
+                .filter(each -> !confirmed.contains(each.origin()))
+                .toList();
         if (!unconfirmed.isEmpty()) {
             // A host that has returned counts as a member.
             Set<String> names = active.stream().map(Member::name).collect(toSet());

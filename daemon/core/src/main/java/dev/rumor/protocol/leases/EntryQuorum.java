@@ -49,7 +49,10 @@ public final class EntryQuorum {
 
     /// The present members whose answer can still help.
     public Stream<String> missing(Predicate<String> canAnswer) {
-        return electorate.members().stream().map(Member::name).filter(canAnswer).filter(name -> !agreeing.contains(name));
+        return electorate.members().stream()
+                .map(Member::name)
+                .filter(canAnswer)
+                .filter(name -> !agreeing.contains(name));
     }
 
     /// Exactly half is the last resort, because a program without a lease can have begun on the other half.

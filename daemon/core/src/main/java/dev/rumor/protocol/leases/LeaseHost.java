@@ -1,7 +1,7 @@
 package dev.rumor.protocol.leases;
 
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.log.Origin;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

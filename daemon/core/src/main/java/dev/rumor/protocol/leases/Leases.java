@@ -1,11 +1,11 @@
 package dev.rumor.protocol.leases;
 
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.liveness.Timing;
+import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -273,7 +273,8 @@ public final class Leases {
         steadyNanos = isSteady ? now : steadyNanos;
         if (wasRemovedInError
                 || own(current)
-                        .filter(each -> each.isActive() && (isSteady || !current.hasLeases()) || Electorate.isVoter(each))
+                        .filter(each ->
+                                each.isActive() && (isSteady || !current.hasLeases()) || Electorate.isVoter(each))
                         .isPresent()) {
             becomeVoter(current);
         }
@@ -295,7 +296,10 @@ public final class Leases {
             askNanos = ballot == null ? askNanos : now;
         }
         List<Long> suspects = suspects(now);
-        if (!current.hasLeases() || ballot == null && suspects.isEmpty() && electorate.unconfirmed().isEmpty()) {
+        if (!current.hasLeases()
+                || ballot == null
+                        && suspects.isEmpty()
+                        && electorate.unconfirmed().isEmpty()) {
             attempts = 0;
             return;
         }
@@ -367,7 +371,8 @@ public final class Leases {
 
     /// A confirmation is a fact, so one member that knows the same removals can pass it on.
     private void adoptRemovals(Ballot.Vote vote) {
-        if (vote.removalsHash() == electorate.removalsHash() && vote.unconfirmed().size() < Ballot.MAX_ITEMS) {
+        if (vote.removalsHash() == electorate.removalsHash()
+                && vote.unconfirmed().size() < Ballot.MAX_ITEMS) {
             electorate.confirm(each -> !vote.unconfirmed().contains(each));
         }
     }

@@ -1,8 +1,8 @@
 package dev.rumor.protocol.leases;
 
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.util.Collection;
 import java.util.List;

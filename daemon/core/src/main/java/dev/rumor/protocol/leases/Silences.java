@@ -1,7 +1,7 @@
 package dev.rumor.protocol.leases;
 
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
