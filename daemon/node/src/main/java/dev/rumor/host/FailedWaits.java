@@ -106,13 +106,12 @@ public final class FailedWaits {
                 .toList();
         return causes.isEmpty()
                 ? List.of()
-                : List.of(
-                        DiagnosisResults.finding(
-                                Finding.Severity.WARNING,
-                                "waits",
-                                self,
-                                "its waits for programs keep failing, because of " + ReaderText.abridge(causes),
-                                "read the error of the wait, or run 'rumor consumers'; then repair or end the process that it names"));
+                : List.of(DiagnosisResults.finding(
+                        Finding.Severity.WARNING,
+                        "waits",
+                        self,
+                        "its waits for programs keep failing, because of " + ReaderText.abridge(causes),
+                        "repair or end the process that the error of the wait or 'rumor consumers' names"));
     }
 
     /// Call this method when a wait for jobs begins. Returns `done`, preceded by the counting.

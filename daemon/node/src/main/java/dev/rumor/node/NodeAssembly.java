@@ -96,17 +96,12 @@ final class NodeAssembly {
         boolean leavesAtStop = options.keys().isEphemeral() || options.keys().isTransient();
         ConsumerFiles files = new ConsumerFiles(options.services().dataDir(), log);
         LeasesFeature leases = new LeasesFeature(host, keys, queries, files, started);
-        doctor.addFindings(leases.renewals()::findings);
-        doctor.addFindings(() -> host.requests().failedWaits().findings(name));
         var parts = new ConsumerRegistry.Parts(host, name, keys, queries, leases, leavesAtStop);
         ConsumersFeature consumers =
                 new ConsumersFeature(parts, files, client -> security == null || security.mayConnect(client), log);
-        doctor.addFindings(consumers.findings()::all);
         RestartsFeature restarts = new RestartsFeature(host, name, keys.owned(), services, queries, log);
         JobsFeature jobs = new JobsFeature(parts, files, restarts::findOutage, log);
-        doctor.watchers().setJobFindings(jobs.local()::findings);
-        doctor.addFindings(restarts::findings);
-        doctor.addFindings(() -> jobs.local().findingsOfPacing(restarts::findProblem));
+        addFindings(doctor, leases, consumers, jobs, restarts);
         rollouts.setRestarts(jobs.restarts());
         access.ifPresent(each -> doctor.addFindings(
                 () -> RevokedSigners.of(name, List.copyOf(jobs.local().entries().values()), each.clients())));
@@ -153,6 +148,20 @@ final class NodeAssembly {
                 log);
         host.start(started, keysFeature, features, api);
         return new AssembledNode(host, api);
+    }
+
+    private void addFindings(
+            Doctor doctor,
+            LeasesFeature leases,
+            ConsumersFeature consumers,
+            JobsFeature jobs,
+            RestartsFeature restarts) {
+        doctor.addFindings(leases.renewals()::findings);
+        doctor.addFindings(() -> host.requests().failedWaits().findings(name));
+        doctor.addFindings(consumers.findings()::all);
+        doctor.watchers().setJobFindings(jobs.local()::findings);
+        doctor.addFindings(restarts::findings);
+        doctor.addFindings(() -> jobs.local().findingsOfPacing(restarts::findProblem));
     }
 
     private MemberQueries newQueries() {

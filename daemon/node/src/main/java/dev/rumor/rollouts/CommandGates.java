@@ -4,7 +4,6 @@ import dev.rumor.api.Batches;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.WatcherGate;
-import dev.rumor.broadcasts.consumers.ProcessState;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyScope;
@@ -52,7 +51,7 @@ public final class CommandGates {
     /// A watcher reconnects when it reloads its credentials.
     static final Duration RETURN_TIME = Duration.ofSeconds(5);
 
-    private static final Duration MAX_SILENCE = Duration.ofSeconds(ProcessState.SILENCE_SECONDS);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
     private static final int MAX_GATES = 4_096;
     private static final int MAX_TEXT_CHARACTERS = 120;
