@@ -68,6 +68,10 @@ public final class CatchUp {
 
     private long gapSeen = -GIVE_UP_NANOS;
 
+    /// When the last link began. After removals on both sides of a partition, a node that has just met the others
+    /// seems alone until they have joined again.
+    private long linkedAt = -GIVE_UP_NANOS;
+
     public CatchUp(
             ReplicaContext context,
             LogFollower follower,
@@ -132,6 +136,7 @@ public final class CatchUp {
 
     public void linked(long link, String member) {
         contact.linked(link, member);
+        linkedAt = context.nanos();
         if (context.map().hasLostRecords() && linkedMembers() == 1) {
             nextComparison = context.nanos(); // a node that is alone gives up records that other members have
         }
@@ -283,7 +288,8 @@ public final class CatchUp {
         }
         if (shortage.hasUnloadedMap()) {
             gapSince = context.nanos(); // the missing changes are not lost
-        } else if (isAlone || hasLinks() && context.nanos() >= gapSince + GIVE_UP_NANOS) {
+        } else if (isAlone && context.nanos() >= linkedAt + GIVE_UP_NANOS
+                || hasLinks() && context.nanos() >= gapSince + GIVE_UP_NANOS) {
             follower.skipGaps();
         }
         copier.restart();
