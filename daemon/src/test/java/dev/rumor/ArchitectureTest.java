@@ -241,7 +241,7 @@ class ArchitectureTest {
     @Test
     void aPackageOfTheProtocolUsesOnlyThoseBeforeIt() {
         String order = "version log health cluster message offers liveness ROOT"
-                + " members origins links query routing presence receipts transfer writing trust node";
+                + " members origins links query leases routing presence receipts transfer writing trust node";
         List<String> packages = Stream.of(order.split(" "))
                 .map(each -> "dev.rumor.protocol" + (each.equals("ROOT") ? "" : "." + each))
                 .toList();

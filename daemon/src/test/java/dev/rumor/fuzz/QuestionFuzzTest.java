@@ -276,7 +276,7 @@ class QuestionFuzzTest {
 
     private static void addBallots() {
         Origin member = new Origin("a", 1);
-        var request = new Ballot.Request(member, 7, true, List.of(3L));
+        var request = new Ballot.Request(member, 7, true, 5, List.of(3L));
         add(QUESTIONS, LeasesQuery.getDefaultInstance(), BallotCodec::decodeRequest, BallotCodec::encode, request);
         var vote = new Ballot.Vote(true, Map.of(member, 7L), List.of(3L), 5, List.of(member));
         add(ANSWERS, LeasesAnswer.getDefaultInstance(), BallotCodec::decodeVote, BallotCodec::encode, vote);

@@ -23,6 +23,7 @@
 /// | `origins` | the state of each log |
 /// | `links` | the connections, and the state of each one |
 /// | `query` | questions of the host to all members |
+/// | `leases` | who may grant leases, and whose leases have ended |
 /// | `routing` | the mesh, the tree, zones and detours |
 /// | `presence` | the entry of this node, and absent members |
 /// | `receipts` | which members have stored which records |

@@ -69,6 +69,6 @@ public final class EntryQuorum {
         return electorate.members().stream()
                         .filter(each -> agreeing.contains(each.name()))
                         .count() + " of "
-                + (electorate.members().size() + electorate.unconfirmed().size());
+                + electorate.size();
     }
 }

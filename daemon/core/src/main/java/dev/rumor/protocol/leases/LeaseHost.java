@@ -34,7 +34,7 @@ public interface LeaseHost {
     /// A result of [Leases#grants] or [Leases#refusal] can have changed.
     void grantsChanged();
 
-    /// Sets [dev.rumor.protocol.cluster.Details#VOTER].
+    /// Sets [dev.rumor.protocol.cluster.Details#VOTER]; an empty value removes it.
     void setVoter(String value);
 
     /// Saves a value for the constructor of [Leases] in the next process.

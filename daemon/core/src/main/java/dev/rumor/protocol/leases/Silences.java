@@ -16,10 +16,21 @@ final class Silences {
     /// Longer than the silence that the largest failure timeout needs.
     private static final long MEMORY_NANOS = Duration.ofHours(1).toNanos();
 
+    private final long nanos;
     private final Map<Origin, Long> lastReached = new LinkedHashMap<>();
     private Set<Origin> reached = new LinkedHashSet<>();
     private long majoritySince = NEVER;
     private long halfSince = NEVER;
+    private long margin = -1;
+
+    /// @param nanos see [Leases#silenceMillis]
+    Silences(long nanos) {
+        this.nanos = nanos;
+    }
+
+    long nanos() {
+        return nanos;
+    }
 
     void update(Roll roll, long now) {
         Set<Origin> newest = new LinkedHashSet<>();
@@ -30,8 +41,9 @@ final class Silences {
         reached = newest;
     }
 
-    /// @param margin see [Electorate#margin]
-    void setMargin(long margin, long now) {
+    /// @param newMargin the [Electorate#margin] of the members that this node reaches
+    void setMargin(long newMargin, long now) {
+        margin = newMargin;
         majoritySince = margin > 0 ? Math.min(majoritySince, now) : NEVER;
         halfSince = margin >= 0 ? Math.min(halfSince, now) : NEVER;
     }
@@ -44,12 +56,17 @@ final class Silences {
         return reached.contains(origin);
     }
 
-    boolean hasMajority() {
-        return majoritySince != NEVER;
+    long margin() {
+        return margin;
     }
 
-    boolean hasMajoritySince(long time) {
-        return majoritySince <= time;
+    boolean hasMajority() {
+        return margin > 0;
+    }
+
+    /// Whether this node has had its majority for so long that it cannot be mistaken about the beginning.
+    boolean isSteady(long now) {
+        return majoritySince <= now - nanos;
     }
 
     /// Half of the members are enough to show that the others have no majority.

@@ -3,10 +3,14 @@
 ///
 /// | Class | Purpose |
 /// |---|---|
-/// | `Leases` | the terms in which this node grants leases, and the end of those of other members |
+/// | `Leases` | the terms in which this node grants leases; the host calls only this class for the next seven |
 /// | `Electorate` | who counts for a majority |
 /// | `Silences` | for how long this node has had a majority, and has missed a member |
-/// | `Ballot` | asks a majority to confirm the entries of this node |
+/// | `Pauses` | whether this node was frozen, or is too slow |
+/// | `EndedLeases` | the entries whose leases have certainly ended |
+/// | `Canvass` | asks the members to confirm the entries of this node, and for what it has missed |
+/// | `Ballot` | the votes for some entries |
+/// | `Votes` | when this node becomes a voter, and its answers |
 /// | `ProcessLease` | the lease of one process |
 /// | `EntryQuorum` | whether a wait knows all confirmed entries |
 ///

@@ -171,6 +171,7 @@ public final class Renewals {
                         describeRemoved(leases.electorate())
                                 .orElse("repair the network or start the absent members; if they are gone for good, run"
                                         + " 'rumor evict --force NAME' for each"));
+            case TOO_SLOW -> new Problem("has repeatedly paused for seconds", "give it more CPU time or memory");
             case CATCHING_UP -> new Problem("is still catching up with its cluster", "wait, or check its network");
             case UNCONFIRMED ->
                 new Problem(

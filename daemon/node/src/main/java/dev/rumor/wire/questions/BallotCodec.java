@@ -34,6 +34,7 @@ public final class BallotCodec {
                 .setMember(request.member().toString())
                 .setNumber(request.number())
                 .setNewcomer(request.isNew())
+                .setRemovalsHash(request.removalsHash())
                 .addAllSuspects(request.suspects())
                 .build()
                 .toByteArray();
@@ -48,6 +49,7 @@ public final class BallotCodec {
                         OriginCodec.decode(query.getMember()),
                         query.getNumber(),
                         query.getNewcomer(),
+                        query.getRemovalsHash(),
                         List.copyOf(query.getSuspectsList())));
     }
 
