@@ -14,6 +14,9 @@ record Clusters(String without, String scenario) {
     static final Clusters ANY = without("");
     static final Clusters ROLLOUTS = without("unstaged");
 
+    /// Those of `swarm --leases`.
+    static final Clusters LEASES = without("all but leases");
+
     static Clusters without(String features) {
         return new Clusters(features, "");
     }

@@ -1,5 +1,6 @@
 package dev.rumor.simulation.planted;
 
+import dev.rumor.simulation.leases.LeaseSwarm;
 import dev.rumor.simulation.swarm.Swarm;
 import dev.rumor.simulation.swarm.SwarmCommand;
 import java.io.ByteArrayOutputStream;
@@ -56,6 +57,11 @@ final class PatchedCore {
     private Optional<String> run(int bug, Clusters clusters, long seed) {
         try {
             activate(bug);
+            if (clusters.equals(Clusters.LEASES)) {
+                return Optional.ofNullable((String) reload(LeaseSwarm.class)
+                        .getMethod("findViolation", long.class)
+                        .invoke(null, seed));
+            }
             return Optional.ofNullable((String) reload(Swarm.class)
                     .getMethod("findViolation", long.class, String.class, String.class)
                     .invoke(null, seed, clusters.without(), clusters.script(daemon)));

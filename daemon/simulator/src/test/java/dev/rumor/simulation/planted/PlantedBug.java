@@ -15,7 +15,7 @@ record PlantedBug(String description, long seed, String file, String original, S
     }
 
     static List<PlantedBug> all() {
-        return Stream.of(GENERAL, DetectorBugs.ALL, RouteBugs.ALL, ServiceBugs.ALL, RolloutBugs.ALL)
+        return Stream.of(GENERAL, DetectorBugs.ALL, RouteBugs.ALL, ServiceBugs.ALL, RolloutBugs.ALL, LeaseBugs.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -2,6 +2,7 @@ package dev.rumor.simulation.swarm;
 
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.leases.LeaseSwarm;
 import dev.rumor.simulation.script.Script;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,7 @@ public final class SwarmCommand {
                swarm --shrink SEED|FILE [--for TIME] [--traces DIR] [--without FEATURES]
                swarm --replay FILE [--seed SEED]
                swarm --compare CHECKOUT [--seeds N] [--first SEED] [--without FEATURES]
+               swarm --leases [--seeds N] [--first SEED] | --leases --seed SEED
                swarm --planted [TEXT] [--first SEED]
                swarm --with-bug TEXT [OPTIONS]
 
@@ -46,6 +48,7 @@ public final class SwarmCommand {
           --without LIST Leave out some features: %s.
           --rollouts     Run staged rollouts in every cluster. The same as --without unstaged.
           --copies       Combine security, copied disks, trimming and keys. The same as --without originals.
+          --leases       Check the rules of leases instead, with 5,000 seeds or --seeds, on one thread.
           --planted      Add one bug at a time to the protocol, and print a seed that finds it.
                          With TEXT, use only the bugs whose description contains this text.
                          With --first, ignore the recorded seeds.
@@ -79,6 +82,9 @@ public final class SwarmCommand {
             return;
         }
         try {
+            if (args.length > 0 && args[0].equals("--leases")) {
+                System.exit(LeaseSwarm.run(List.of(args).subList(1, args.length)));
+            }
             command.parse(List.of(args));
             System.exit(command.run());
         } catch (IllegalArgumentException | IOException | UncheckedIOException e) {
