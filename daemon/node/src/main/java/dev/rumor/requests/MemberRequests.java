@@ -95,7 +95,13 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                 Runnable confirm = () -> parts.access()
                         .ifPresentOrElse(
                                 access -> access.evictions().confirm(origin, admin, reply), () -> reply.accept(true));
-                change(event, "evicted '" + name + "'", answer, confirm, () -> {});
+                Runnable done = () -> {
+                    if (isForced) {
+                        parts.leases().leases().confirmRemovals();
+                    }
+                    confirm.run();
+                };
+                change(event, "evicted '" + name + "'", answer, done, () -> {});
             }
         });
     }
