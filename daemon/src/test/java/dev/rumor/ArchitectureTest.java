@@ -195,7 +195,7 @@ class ArchitectureTest {
     void theClientProtocolUsesOnlyTheNodeApi() {
         DescribedPredicate<JavaClass> own = nameMatching(
                         "dev\\.rumor\\.(tcp\\.clients\\.(ClientHandler|ClientTransport|FairQueue"
-                                + "|ServiceHandler|RolloutHandler|JobHandler|ConsumerHandler|CatalogStream)"
+                                + "|ServiceHandler|RolloutHandler|JobHandler|ConsumerHandler|LeaseHandler|CatalogStream)"
                                 + "|tcp\\.channel\\.(ConnectionLimits|RightsListener)"
                                 + "|wire\\.clients\\.(ClientCodec|Request|Reply)"
                                 + "|wire\\.frame\\.(Framing|MalformedException))(\\$.*)?")
@@ -203,8 +203,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .haveNameMatching("dev\\.rumor\\.tcp\\.clients\\."
-                        + "(ClientHandler|ServiceHandler|RolloutHandler|JobHandler|ConsumerHandler|CatalogStream)"
-                        + "(\\$.*)?")
+                        + "(ClientHandler|ServiceHandler|RolloutHandler|JobHandler|ConsumerHandler|LeaseHandler"
+                        + "|CatalogStream)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(own)))
                 .check(CLASSES);

@@ -17,7 +17,6 @@ import dev.rumor.protocol.leases.Leases;
 import dev.rumor.security.NodeSecurity;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -111,14 +110,7 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
     /// @return whether the request is answered
     private boolean confirmsRemovals(String name, boolean isForced, boolean isPreview, Answer<Evicted> answer) {
         Leases leases = parts.leases().leases();
-        List<Removal> removals = leases.electorate().unconfirmed();
-        if (!isForced && !removals.isEmpty() && !leases.isInTerm()) {
-            throw new NodeException(
-                    ErrorCode.NOT_READY,
-                    "this node cannot reach a majority of the members, so it removes '" + name
-                            + "' only if you force it (--force)");
-        }
-        Optional<Removal> named = removals.stream()
+        Optional<Removal> named = leases.electorate().unconfirmed().stream()
                 .filter(each -> isForced && each.origin().name().equals(name))
                 .findAny();
         if (named.isPresent() && !isPreview) {

@@ -21,7 +21,8 @@ class HandlingPrinterTest {
                         HandlingReply.Result.newBuilder()
                                 .setHost("n1")
                                 .setName("purge")
-                                .setState("handled")
+                                .setState(hasEnded ? "removed" : "handled")
+                                .setDescription(hasEnded ? "removed: its processes have ended" : "")
                                 .setEnded(hasEnded)
                                 .setFurtherProcesses(furtherProcesses)
                                 .build())),
@@ -39,7 +40,6 @@ class HandlingPrinterTest {
     void aWaitSaysSoIfAllProcessesHaveEndedWithoutAResult() {
         assertThat(print(false, 0)).isEqualTo("handled on 1 of 1 hosts\n");
         assertThat(print(true, 0))
-                .isEqualTo("handled on 1 of 1 hosts\n"
-                        + "  no process has reported a result, because all of them have ended\n");
+                .isEqualTo("handled on 0 of 1 hosts\n  n1  purge  removed: its processes have ended\n");
     }
 }
