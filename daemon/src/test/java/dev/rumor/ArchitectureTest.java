@@ -195,8 +195,8 @@ class ArchitectureTest {
     void theClientProtocolUsesOnlyTheNodeApi() {
         DescribedPredicate<JavaClass> own = nameMatching(
                         "dev\\.rumor\\.(tcp\\.clients\\.(ClientHandler|ClientTransport|FairQueue"
-                                + "|ServiceHandler|RolloutHandler|JobHandler|ConsumerHandler|LeaseHandler|CatalogStream)"
-                                + "|tcp\\.channel\\.(ConnectionLimits|RightsListener)"
+                                + "|ServiceHandler|RolloutHandler|JobHandler|ConsumerHandler|LeaseHandler"
+                                + "|CatalogStream)|tcp\\.channel\\.(ConnectionLimits|RightsListener)"
                                 + "|wire\\.clients\\.(ClientCodec|Request|Reply)"
                                 + "|wire\\.frame\\.(Framing|MalformedException))(\\$.*)?")
                 .forSubtype();

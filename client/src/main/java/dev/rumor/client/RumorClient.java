@@ -99,7 +99,10 @@ public final class RumorClient implements AutoCloseable {
     /// How long a closing consumer or watch waits until the daemon has noted the end of its process.
     private static final Duration END_TIME = Duration.ofSeconds(1);
 
-    /// The daemon prepares a departure or a purge before its time limit begins.
+    /// Before the time limit of a departure begins, the daemon waits for the end of its leases.
+    private static final Duration DEPARTURE = Duration.ofSeconds(8);
+
+    /// The daemon prepares a purge before its time limit begins.
     private static final Duration PREPARATION = Duration.ofSeconds(2);
 
     private final Address address;
@@ -1175,7 +1178,7 @@ public final class RumorClient implements AutoCloseable {
     public String leave(Duration within) {
         Arguments.required(within, "within");
         LeaveRequest.Builder leave = LeaveRequest.newBuilder().setWithinMs(Math.toIntExact(within.toMillis()));
-        return requestWithin(ClientRequest.newBuilder().setLeave(leave), within.plus(PREPARATION), AnsweredCase.LEAVE)
+        return requestWithin(ClientRequest.newBuilder().setLeave(leave), within.plus(DEPARTURE), AnsweredCase.LEAVE)
                 .getLeave()
                 .getName();
     }

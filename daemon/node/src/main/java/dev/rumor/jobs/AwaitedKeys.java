@@ -10,13 +10,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Everything that this node has for the sources of some jobs, and not only one write. So a repeated command, which has
 /// nothing left to write, has the same result.
 ///
+/// @param written the keys or prefixes of the wait. Its quorum needs their records even if no job uses them yet
 /// @param searches runs the search of the keys, which takes too long for the event loop
 record AwaitedKeys(
-        Predicate<JobEntry> isAffected, Predicate<JobEntry> hasDetails, JobKeys keys, Executor searches, Executor loop)
+        List<String> written,
+        Predicate<JobEntry> isAffected,
+        Predicate<JobEntry> hasDetails,
+        JobKeys keys,
+        Executor searches,
+        Executor loop)
         implements Awaited<JobEntry> {
 
     @Override
@@ -31,8 +38,9 @@ record AwaitedKeys(
 
     @Override
     public CompletableFuture<Inquiry> prepare(List<JobEntry> entries) {
-        List<String> prefixes =
-                entries.stream().flatMap(job -> job.prefixes().stream()).toList();
+        List<String> prefixes = Stream.concat(
+                        written.stream(), entries.stream().flatMap(job -> job.prefixes().stream()))
+                .toList();
         return CompletableFuture.supplyAsync(() -> keys.lastWrites(prefixes), searches)
                 .thenApplyAsync(
                         after -> (hosts, _) ->

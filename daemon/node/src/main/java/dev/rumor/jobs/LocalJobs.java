@@ -212,8 +212,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     }
 
     @Override
-    public synchronized boolean hasLease() {
-        return states().anyMatch(ProcessState::holdsLease);
+    public synchronized boolean hasProcess(Predicate<ProcessState> isSelected) {
+        return states().anyMatch(isSelected);
     }
 
     /// @param grants see [LeaseHolder#mayHoldLease]; gets the name of an entry
@@ -357,7 +357,9 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     private boolean drop(BiPredicate<Long, LocalJob> isSelected, String cause) {
         int before = jobs.size();
         Map.copyOf(jobs).forEach((id, job) -> {
-            if (!job.isConnected() && isSelected.test(id, job)) {
+            if (!job.isConnected()
+                    && job.processes.all().stream().noneMatch(ProcessState::holdsLease)
+                    && isSelected.test(id, job)) {
                 jobs.remove(id);
                 removed.accept(job.entry().name());
                 log.info("removed the job '{}' {}", job.entry().name(), cause);
@@ -395,6 +397,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
 
         /// Null until the entries are loaded, and while the node has too many jobs.
         private @Nullable LocalJob job;
+
+        private long jobId;
 
         private final CompletableFuture<Void> registered = new CompletableFuture<>();
 
@@ -444,15 +448,10 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                 return Optional.empty();
             }
             state.heard();
-            String entry = jobs.entrySet().stream()
-                    .filter(each -> each.getValue() == job)
-                    .map(each -> name(each.getKey()))
-                    .findAny()
-                    .orElse("");
             return Optional.of(new LeaseHolder() {
                 @Override
                 public boolean mayHoldLease() {
-                    return grants.test(entry);
+                    return grants.test(name(jobId));
                 }
 
                 @Override
@@ -569,6 +568,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                                 JobDescriptions.entry(name, first, process.isTemporary(), client, List.of()), nanos));
             }
             LocalJob found = jobs.get(id);
+            jobId = id;
             boolean isFull = found != null
                     && found.isTemporary()
                     && found.processes.size() >= ConsumerOptions.MAX_TEMPORARY

@@ -136,7 +136,10 @@ record JobRequests(ClientSession session) implements Jobs {
         NavigableSet<String> sorted = new TreeSet<>(keys);
         Predicate<JobEntry> isAffected = job -> prefix.filter(job::usesKeysIn).isPresent()
                 || job.prefixes().stream().anyMatch(each -> hasKeyIn(sorted, each));
-        return feature().cluster().await(feature().awaited(isAffected, this::maySeeDetails), deadline, counted);
+        List<String> written = Stream.concat(sorted.stream(), prefix.stream()).toList();
+        return feature()
+                .cluster()
+                .await(feature().awaited(written, isAffected, this::maySeeDetails), deadline, counted);
     }
 
     private static boolean hasKeyIn(NavigableSet<String> keys, String prefix) {

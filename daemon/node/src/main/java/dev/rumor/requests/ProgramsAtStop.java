@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.broadcasts.consumers.ConsumerRegistry.Departure;
 import dev.rumor.broadcasts.consumers.LoopPolling;
+import dev.rumor.broadcasts.consumers.ProcessState;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,17 +20,22 @@ record ProgramsAtStop(NodeRequests parts) {
     private static final Duration CLOSE_TIME = Duration.ofSeconds(3);
 
     private static final Duration WRITE_TIME = Duration.ofSeconds(1);
+    private static final Duration MAX_TIME = Duration.ofSeconds(8);
 
-    /// The future completes within four seconds, and never fails.
+    /// The future completes within eight seconds, and never fails.
     ///
     /// @param leaves whether the node leaves the cluster afterwards
     CompletableFuture<?> prepareStop(boolean leaves) {
         CompletableFuture<Object> done = new CompletableFuture<>();
         long deadline = System.nanoTime() + CLOSE_TIME.toNanos();
-        BooleanSupplier mayStop = () -> !parts.node().view().hasPeers()
-                || deadline - System.nanoTime() <= 0
-                || !parts.consumers().local().leases().hasCacheWithLease()
-                        && !(leaves && registries().anyMatch(ConsumerRegistry::hasRunning));
+        BooleanSupplier awaitsClose = () -> parts.node().view().hasPeers()
+                && deadline - System.nanoTime() > 0
+                && (parts.consumers().local().leases().hasCacheWithLease()
+                        || leaves && registries().anyMatch(ConsumerRegistry::hasRunning));
+        // A program that was killed just before would otherwise count until long after the next start.
+        BooleanSupplier mayStop = () -> !awaitsClose.getAsBoolean()
+                && registries()
+                        .noneMatch(each -> each.hasProcess(process -> process.isEnding() && process.holdsLease()));
         Runnable announce = () -> {
             parts.consumers().local().endClosed();
             parts.jobs().local().endClosed();
@@ -38,13 +44,13 @@ record ProgramsAtStop(NodeRequests parts) {
         if (!parts.node().tryPost(() -> endLeases(mayStop).thenRun(announce))) {
             done.complete(false);
         }
-        return done.completeOnTimeout(false, CLOSE_TIME.plus(WRITE_TIME).toMillis(), TimeUnit.MILLISECONDS);
+        return done.completeOnTimeout(false, MAX_TIME.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// No program counts after this departure, so it waits for the last lease. Call this on the event loop. The future
     /// completes on any thread.
     CompletableFuture<?> prepareLeave() {
-        return endLeases(() -> registries().noneMatch(ConsumerRegistry::hasLease))
+        return endLeases(() -> registries().noneMatch(each -> each.hasProcess(ProcessState::holdsLease)))
                 .thenCompose(_ -> announce(Departure.FINAL));
     }
 

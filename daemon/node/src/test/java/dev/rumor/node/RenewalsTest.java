@@ -238,6 +238,42 @@ class RenewalsTest {
     }
 
     @Test
+    void aProgramThatIsKilledBeforeItsDaemonStopsDoesNotCountAfterwards() throws IOException {
+        Rumor sender = nodes.start("n1");
+        Rumor node = nodes.startDurable("n2", directory, "seeds", TestNodes.address(sender));
+        ClientProcess process = process(true, Lease.SHOWN);
+        ConsumerStream stream = consume(node, process);
+        awaitLease(node, process);
+        TestConsumers.awaitKnown(sender, 1);
+
+        stream.closedByProgram();
+        node.close();
+
+        TestConsumers.awaitKnown(sender, 0);
+    }
+
+    @Test
+    void aRemovalEndsAlsoTheProcessesWithoutALease() throws IOException {
+        Rumor node = nodes.start("n1");
+        ClientProcess frozen = process(true, Lease.SHOWN);
+        ConsumerStream first = consume(node, frozen);
+        ClientProcess starting = process(true, Lease.SHOWN);
+        consume(node, starting);
+        awaitLease(node, frozen);
+
+        CompletableFuture<?> removal = session(node).consumers().remove("purge", "");
+        await().until(() -> first.endReason().code() == ErrorCode.CONDITION_FAILED);
+        CompletableFuture<Renewal> renewal = session(node).consumers().renew(starting.id(), 0);
+
+        assertThat(renewal.exceptionally(_ -> Renewal.refused("cancelled"))
+                        .join()
+                        .untilMillis())
+                .isEmpty();
+        session(node).consumers().endProcess(frozen.id());
+        removal.join();
+    }
+
+    @Test
     void aStoppingNodeAsksItsCachesForTheirWordAndThenWithdrawsThem() throws IOException {
         Rumor sender = nodes.start("n1");
         Rumor node = nodes.startDurable("n2", directory, "seeds", TestNodes.address(sender));

@@ -34,7 +34,9 @@ final class EndedLeases {
         Map<Long, Long> before = seen;
         seen = new LinkedHashMap<>();
         entries.forEach(each -> seen.put(each.hash(), before.getOrDefault(each.hash(), now)));
-        ended.retainAll(seen.keySet());
+        if (!entries.isEmpty()) { // a node that starts has not loaded them yet
+            ended.retainAll(seen.keySet());
+        }
         asked.retainAll(seen.keySet());
     }
 
@@ -50,6 +52,10 @@ final class EndedLeases {
         return silences.hasHalfSince(since)
                 && silences.missesSince(entry.writer(), since)
                 && seen.getOrDefault(entry.hash(), now) <= since;
+    }
+
+    Set<Long> all() {
+        return ended;
     }
 
     boolean contains(long hash) {

@@ -3,6 +3,7 @@ package dev.rumor.protocol.leases;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.liveness.Timing;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -111,6 +112,17 @@ public final class Leases {
     public boolean isAwaited(long hash, boolean isCache, boolean mayRun) {
         update();
         return !ended.contains(hash) || mayRun && !isCache;
+    }
+
+    /// The hashes of the entries whose leases have ended. An entry outlasts its member by days, so the host saves them.
+    /// Otherwise all waits would fail for a silence after each restart of the whole cluster.
+    public Set<Long> ended() {
+        return Collections.unmodifiableSet(ended.all());
+    }
+
+    /// Call this before the first [#update].
+    public void restoreEnded(List<Long> hashes) {
+        ended.all().addAll(hashes);
     }
 
     /// An operator says that the removed members are gone. Call this after each forced eviction. The other members

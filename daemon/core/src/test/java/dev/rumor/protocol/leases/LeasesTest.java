@@ -118,6 +118,22 @@ class LeasesTest implements LeaseHost {
     }
 
     @Test
+    void anEndedLeaseRemainsEndedAfterARestart() {
+        publish(C, 1);
+        miss(C);
+        run(61);
+        List<LeasedEntry> stored = entries;
+
+        entries = List.of();
+        Leases restarted = new Leases(this, new Timing(Timing.DEFAULT_TIMEOUT.toNanos()), List.of(), 0);
+        restarted.restoreEnded(List.copyOf(leases.ended()));
+        restarted.update();
+        entries = stored;
+
+        assertThat(restarted.isAwaited(1, false, false)).isFalse();
+    }
+
+    @Test
     void anHeirLosesItsVoteWithoutABallot() {
         run(61);
         Member heir = new Member(new Origin("a", 3), 1, true, 1, true, List.of(), "0.8.0");

@@ -70,10 +70,11 @@ public final class ConsumerLeases {
         }
     }
 
-    /// Completes when none of these processes holds a lease. A process gives it up when it learns the reason.
+    /// Completes when none of these processes holds a lease or can get one. A process gives it up when it learns the
+    /// reason.
     CompletableFuture<Void> end(List<LocalConsumer> all, NodeException reason) {
         List<LocalConsumer> holders =
-                all.stream().filter(each -> each.process().holdsLease()).toList();
+                all.stream().filter(each -> each.process().usesLeases()).toList();
         holders.forEach(each -> each.disconnect(reason));
         return LoopPolling.until(
                 context.node(),

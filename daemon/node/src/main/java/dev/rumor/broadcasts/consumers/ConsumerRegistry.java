@@ -27,8 +27,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -48,7 +50,10 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     private static final Wait CONFIRMATION = Wait.majority(Duration.ofSeconds(5));
 
     private static final Duration RENEWAL = Duration.ofDays(1);
-    private static final long POLL_MILLIS = 20;
+
+    /// While the clocks disagree, the entries have no time limit, and their processes get no leases.
+    private static final Duration CLOCK_RETRY = Duration.ofSeconds(2);
+
     private static final Duration MAX_ABSENCE = Duration.ofDays(3_650);
 
     /// @param leavesAtStop whether the node is transient or ephemeral
@@ -71,8 +76,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
         /// See [ProcessState#leaseOf].
         Lease lease(String name);
 
-        /// Whether a process holds a lease.
-        boolean hasLease();
+        boolean hasProcess(Predicate<ProcessState> isSelected);
 
         /// Gets the entries that count for this node, and for which it may have no state.
         void adopt(List<Known<T>> entries);
@@ -89,6 +93,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     private final Parts parts;
     private final MemberEntries<T> entries;
     private final Set<Consumer<Predicate<String>>> listeners = new LinkedHashSet<>();
+    private final OwnEntries ownEntries = new OwnEntries();
     private @Nullable Local<T> local;
     private Departure departure = Departure.NONE;
 
@@ -97,7 +102,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
 
     public ConsumerRegistry(Parts parts, MemberEntries.Kind<T> kind) {
         this.parts = parts;
-        this.entries = new MemberEntries<>(parts.node(), parts.keys().owned(), parts.name(), kind, new OwnEntries());
+        this.entries = new MemberEntries<>(parts.node(), parts.keys().owned(), parts.name(), kind, ownEntries);
         parts.keys().owned().observe(kind.prefix(), entries);
         parts.leases().add(this);
     }
@@ -177,38 +182,40 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
         return own.writer().equals(parts.queries().self());
     }
 
-    /// Whether a majority knows that the processes of this entry use leases, and how.
+    /// Whether a majority knows this entry as it is now, and so how its processes use leases.
     public boolean grants(String name) {
         Known<T> own = entries.of(parts.name()).get(name);
         return own != null
+                && own.entry().equals(ownEntries.last.get(name))
                 && own.entry().lifespan().leaseKind()
                         == Objects.requireNonNull(local).lease(name)
                 && parts.leases().leases().grants(own.hash());
     }
 
-    public boolean hasLease() {
-        return Objects.requireNonNull(local).hasLease();
+    public boolean hasProcess(Predicate<ProcessState> isSelected) {
+        return Objects.requireNonNull(local).hasProcess(isSelected);
     }
 
     /// Completes when the members count this entry again after a departure, or when the node counts as cut off.
     CompletableFuture<Void> awaitReturn(String name) {
+        if (!isCounted(name) && returnDeadline.isEmpty()) {
+            returnDeadline =
+                    OptionalLong.of(System.nanoTime() + CONFIRMATION.within().toNanos());
+        }
+        BooleanSupplier isInTime =
+                () -> returnDeadline.isPresent() && returnDeadline.getAsLong() - System.nanoTime() > 0;
+        // The write can still be waiting for its majority.
+        return LoopPolling.until(parts.node(), () -> isCounted(name) || !isInTime.getAsBoolean())
+                .thenCompose(_ -> isInTime.getAsBoolean()
+                        ? entries.publish().exceptionally(_ -> null)
+                        : CompletableFuture.completedFuture(null));
+    }
+
+    private boolean isCounted(String name) {
         Known<T> own = entries.of(parts.name()).get(name);
-        if (entries.isLoaded()
+        return entries.isLoaded()
                 ? own != null && isCurrent(own) && !own.entry().lifespan().isLeaving()
-                : !parts.leavesAtStop()) {
-            // The write can still be waiting for its majority.
-            return returnDeadline.isPresent() && returnDeadline.getAsLong() - System.nanoTime() > 0
-                    ? entries.publish().exceptionally(_ -> null)
-                    : CompletableFuture.completedFuture(null);
-        }
-        returnDeadline = OptionalLong.of(
-                returnDeadline.orElse(System.nanoTime() + CONFIRMATION.within().toNanos()));
-        if (returnDeadline.getAsLong() - System.nanoTime() <= 0) {
-            return CompletableFuture.completedFuture(null);
-        }
-        CompletableFuture<Boolean> pause = new CompletableFuture<>();
-        parts.node().loop().schedule(() -> pause.complete(true), POLL_MILLIS, TimeUnit.MILLISECONDS);
-        return pause.thenCompose(_ -> awaitReturn(name));
+                : !parts.leavesAtStop();
     }
 
     /// Lets the next write delete entries of an earlier daemon on this host.
@@ -234,7 +241,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
         /// Whether the entries of the last call of [#wanted] have a time limit.
         private boolean areLasting;
 
-        private boolean isRenewalScheduled;
+        private @Nullable ScheduledFuture<?> renewal;
 
         /// The result of that call.
         private Map<String, T> last = Map.of();
@@ -254,7 +261,9 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
             areLasting = !wanted.isEmpty() && parts.keys().owned().allowsLifetime(validity());
             if (areLasting) {
                 wanted.replaceAll(this::withLifespan);
-                scheduleRenewal();
+            }
+            if (!wanted.isEmpty()) {
+                scheduleRenewal(areLasting ? Duration.ofHours(1) : CLOCK_RETRY);
             }
             last = wanted;
             return wanted;
@@ -277,8 +286,9 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
             Lease lease = own.lease(name);
             // After a departure, the running programs count for longer than their leases last. Only a cache needs its
             // mark, so that it ends sooner.
-            boolean isMarked =
-                    departure == Departure.NONE ? lease != Lease.NONE : lease == Lease.ENFORCED && own.hasLease();
+            boolean isMarked = departure == Departure.NONE
+                    ? lease != Lease.NONE
+                    : lease == Lease.ENFORCED && own.hasProcess(ProcessState::holdsLease);
             return new Lifespan(
                     entry.lifespan().isTemporary(),
                     parts.node().node().settings().isEphemeral(),
@@ -292,19 +302,13 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
                             .filter(_ -> isMarked));
         }
 
-        private void scheduleRenewal() {
-            if (!isRenewalScheduled) {
-                isRenewalScheduled = true;
-                parts.node()
-                        .loop()
-                        .schedule(
-                                () -> {
-                                    isRenewalScheduled = false;
-                                    entries.publish();
-                                },
-                                1,
-                                TimeUnit.HOURS);
+        private void scheduleRenewal(Duration delay) {
+            if (renewal != null && !renewal.isDone() && renewal.getDelay(TimeUnit.SECONDS) <= delay.toSeconds()) {
+                return;
+            } else if (renewal != null) {
+                renewal.cancel(false);
             }
+            renewal = parts.node().loop().schedule(entries::publish, delay.toSeconds(), TimeUnit.SECONDS);
         }
 
         @Override

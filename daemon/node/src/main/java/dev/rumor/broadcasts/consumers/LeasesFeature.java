@@ -15,7 +15,7 @@ import dev.rumor.protocol.leases.Roll;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
-import dev.rumor.wire.entries.RemovalsNote;
+import dev.rumor.wire.entries.SavedLeases;
 import dev.rumor.wire.questions.BallotCodec;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,21 +27,20 @@ import org.jspecify.annotations.Nullable;
 /// Connects the [Leases] to the node, and to the entries of the consumers and the jobs.
 public final class LeasesFeature implements NodeFeature, LeaseHost {
 
-    private static final String FILE = "removals";
+    private static final String FILE = "leases";
 
     private final FeatureHost node;
     private final KeyValues keys;
     private final MemberQueries queries;
     private final Leases leases;
-    private final ConsumerSaver<List<Long>> saver;
+    private final ConsumerSaver<SavedLeases> saver;
     private final Renewals renewals;
     private final List<ConsumerRegistry<?>> registries = new ArrayList<>();
 
     /// Null after a change.
     private @Nullable List<LeasedEntry> entries;
 
-    /// Empty if all removals are confirmed.
-    private List<Long> confirmedUntil;
+    private SavedLeases state;
 
     private boolean hasStarted;
     private boolean isClosed;
@@ -52,14 +51,14 @@ public final class LeasesFeature implements NodeFeature, LeaseHost {
         this.node = node;
         this.keys = keys;
         this.queries = queries;
-        this.confirmedUntil = files.read(FILE, RemovalsNote::decode).orElse(List.of());
+        this.state = files.read(FILE, SavedLeases::decode).orElse(SavedLeases.NONE);
         this.saver = new ConsumerSaver<>(
-                node, all -> files.save(FILE, all, RemovalsNote::encode), () -> confirmedUntil, confirmedUntil);
-        this.leases = new Leases(
-                this,
-                node.node().settings().timing(),
-                started.entries(),
-                confirmedUntil.isEmpty() ? Long.MAX_VALUE : confirmedUntil.getFirst());
+                node,
+                each -> files.save(FILE, each.equals(SavedLeases.NONE) ? List.of() : List.of(each), _ -> each.encode()),
+                () -> state,
+                state);
+        this.leases = new Leases(this, node.node().settings().timing(), started.entries(), state.confirmedUntil());
+        leases.restoreEnded(state.ended());
         this.renewals = new Renewals(node, leases);
         queries.serve(
                 Question.Topic.LEASES,
@@ -91,13 +90,17 @@ public final class LeasesFeature implements NodeFeature, LeaseHost {
     public void eventHandled(Event event, List<Effect> effects) {
         if (hasStarted && !isClosed) {
             leases.update();
+            if (leases.ended().size() != state.ended().size()) {
+                saveConfirmedUntil(state.confirmedUntil());
+            }
         }
     }
 
     /// Call this when the node has left the cluster, and is about to lose its links.
     public void memberLeft() {
         if (leases.electorate().unconfirmed().isEmpty()) {
-            saveConfirmedUntil(Long.MAX_VALUE);
+            state = SavedLeases.NONE;
+            saver.save();
         }
         isClosed = true;
     }
@@ -182,7 +185,7 @@ public final class LeasesFeature implements NodeFeature, LeaseHost {
     @Override
     public void saveConfirmedUntil(long millis) {
         if (!isClosed) {
-            confirmedUntil = millis == Long.MAX_VALUE ? List.of() : List.of(millis);
+            state = new SavedLeases(millis, List.copyOf(leases.ended()));
             saver.save();
         }
     }

@@ -415,8 +415,8 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     }
 
     @Override
-    public boolean hasLease() {
-        return all().stream().flatMap(each -> each.states().stream()).anyMatch(ProcessState::holdsLease);
+    public boolean hasProcess(Predicate<ProcessState> isSelected) {
+        return all().stream().flatMap(each -> each.states().stream()).anyMatch(isSelected);
     }
 
     @Override
