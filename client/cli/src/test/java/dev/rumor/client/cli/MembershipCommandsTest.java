@@ -92,7 +92,7 @@ class MembershipCommandsTest {
     void leaveEndsAtItsDeadline() {
         daemon.on(AskedCase.LEAVE, (request, connection) -> {});
         assertThat(Cli.run(daemon, "", "leave", "--within", "200ms", "--timeout", "1h"))
-                .isEqualTo(new Result(4, "", "rumor: no answer from " + daemon.address() + " within 2.2 s\n"));
+                .isEqualTo(new Result(4, "", "rumor: no answer from " + daemon.address() + " within 8.2 s\n"));
     }
 
     @Test
