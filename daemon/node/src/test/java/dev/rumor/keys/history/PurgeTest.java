@@ -69,18 +69,22 @@ class PurgeTest {
 
     /// Closing the lock file would release the lock of this process.
     private List<String> filesWith(String text) throws IOException {
+        return filesWith(text, directory);
+    }
+
+    private List<String> filesWith(String text, Path parent) throws IOException {
         List<String> found = new ArrayList<>();
-        for (String node : Disk.of(directory).fileNames()) {
-            for (String name : Disk.of(directory.resolve(node)).fileNames()) {
-                try {
-                    Path file = directory.resolve(node).resolve(name);
-                    if (!name.equals("lock")
-                            && Files.readString(file, ISO_8859_1).contains(text)) {
-                        found.add(node + "/" + name);
-                    }
-                } catch (NoSuchFileException deleted) {
-                    // The node has just removed it.
+        for (String name : Disk.of(parent).fileNames()) {
+            try {
+                Path file = parent.resolve(name);
+                if (Files.isDirectory(file)) {
+                    found.addAll(filesWith(text, file));
+                } else if (!name.equals("lock")
+                        && Files.readString(file, ISO_8859_1).contains(text)) {
+                    found.add(directory.relativize(file).toString());
                 }
+            } catch (NoSuchFileException deleted) {
+                // The node has just removed it.
             }
         }
         return found;

@@ -64,9 +64,10 @@ public final class RequestRoundTrip {
                         .addAllOrigins(consume.connection().origins().all())
                         .setCursorSuffixes(true));
             case Request.Signal signal ->
-                request.getConsumerSignalBuilder()
-                        .setTakenBytes(signal.takenBytes())
-                        .setReconnects(signal.reconnects());
+                signal.timeMillis()
+                        .ifPresent(request.getConsumerSignalBuilder()
+                                .setTakenBytes(signal.takenBytes())
+                                .setReconnects(signal.reconnects())::setTimeMs);
             case Request.Handled handled ->
                 request.getBroadcastBuilder()
                         .setHandledWithinMs((int) handled.within().toMillis())
