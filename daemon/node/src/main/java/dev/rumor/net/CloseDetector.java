@@ -2,7 +2,6 @@ package dev.rumor.net;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
-import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -11,7 +10,6 @@ import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.epoll.EpollTcpInfo;
 import io.netty.channel.unix.Errors;
-import io.netty.channel.unix.IntegerUnixChannelOption;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Future;
@@ -32,9 +30,6 @@ public final class CloseDetector extends ChannelDuplexHandler {
 
     private static final long MIN_CHECK_MILLIS = 1_000;
     private static final int PROBE_SECONDS = 5;
-
-    /// Limits the pause between the probes of a full buffer, which grows to two minutes before Linux 6.15.
-    private static final ChannelOption<Integer> TCP_RTO_MAX_MS = new IntegerUnixChannelOption("TCP_RTO_MAX_MS", 6, 44);
 
     /// The first cause of the end counts, because later calls fail in other ways.
     private boolean hasCause;
@@ -109,16 +104,7 @@ public final class CloseDetector extends ChannelDuplexHandler {
             socket.config().setOption(EpollChannelOption.TCP_KEEPIDLE, 2 * PROBE_SECONDS);
             socket.config().setOption(EpollChannelOption.TCP_KEEPINTVL, PROBE_SECONDS);
             socket.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-            limitProbePause(socket);
             checkAfter(SILENCE_MILLIS, context, socket);
-        }
-    }
-
-    private static void limitProbePause(EpollSocketChannel socket) {
-        try {
-            socket.config().setOption(TCP_RTO_MAX_MS, PROBE_SECONDS * 1_000);
-        } catch (ChannelException olderKernel) {
-            return;
         }
     }
 
