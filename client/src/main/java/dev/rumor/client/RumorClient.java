@@ -277,8 +277,7 @@ public final class RumorClient implements AutoCloseable {
     }
 
     /// Like [#broadcastAsync(String, List)], but the future completes when other members have stored the records
-    /// too. The daemon acknowledges requests in their order, so a request that waits delays the acknowledgements
-    /// of later requests.
+    /// too.
     public CompletableFuture<Acknowledgement> broadcastAsync(String topic, List<byte[]> payloads, Wait wait) {
         Arguments.allRequired(payloads, "payloads");
         ClientRequest.Builder request = broadcastRequest(topic, payloads, wait);

@@ -103,7 +103,6 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private final Framing.Decoder framing;
     private final ConnectionLimits.LimitedConnection connection;
     private final Logger log;
-    private final Deque<OrderedReply> orderedReplies = new ArrayDeque<>();
 
     /// The reads and watches that have not ended.
     private final Deque<Request> reads = new ArrayDeque<>();
@@ -141,6 +140,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private final AtomicLong totalUnansweredBytes;
     private long unansweredBytes;
+    private int unansweredWrites;
 
     /// Whether the last request was a broadcast or a write.
     private boolean hasWritten;
@@ -272,16 +272,16 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         switch (request) {
             case Request.Call<?, ?> call -> perform(call);
             case Request.Broadcast broadcast -> broadcast(id, broadcast);
-            case Request.Handled handled -> broadcast(handled, enqueue(bytes + RECORD_OVERHEAD_BYTES));
+            case Request.Handled handled -> broadcast(handled, bytes);
             case Request.Write write -> write(write);
-            case Request.Service service -> changeService(id, service, enqueue(bytes + RECORD_OVERHEAD_BYTES));
+            case Request.Service service -> changeService(id, service, bytes);
             case Request.Read _, Request.Consume _, Request.Watch _, Request.Catalog _, Request.Backup _ -> {
                 reads.add(request);
                 readQueue.add(this::continueRead);
             }
             case Request.Get get -> get(get);
             case Request.Revert revert -> revert(id, revert, bytes);
-            case Request.Purge purge -> purge(id, purge, enqueue(bytes + RECORD_OVERHEAD_BYTES));
+            case Request.Purge purge -> purge(id, purge, bytes);
             case Request.Versions versions -> greet(id, versions);
             case Request.Scope report -> rollouts.report(report);
             case Request.Signal signal -> {
@@ -298,7 +298,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 // It may have been a part of the sequence.
                 lastInSequence = CompletableFuture.failedFuture(
                         new NodeException(ErrorCode.INVALID, faulty.answer().text()));
-                enqueue(RECORD_OVERHEAD_BYTES + faulty.answer().text().length()).complete(faulty.answer());
+                reply(faulty.answer());
             }
         }
     }
@@ -329,31 +329,30 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void broadcast(long id, Request.Broadcast request) {
         EncodedBroadcast records = request.encoded(request.stopsAfterFailure() ? lastInSequence : null);
         Wait wait = request.waitFor();
-        OrderedReply reply = enqueue(records.size() + (long) records.topics().size() * RECORD_OVERHEAD_BYTES);
+        long bytes = records.size() + (long) records.topics().size() * RECORD_OVERHEAD_BYTES;
         CompletableFuture<Acknowledgement> stored = session.broadcast(records, wait);
         lastInSequence = request.stopsAfterFailure() ? stored : lastInSequence;
-        await(
-                stored,
-                result -> reply.complete(new Reply.Accepted(id, result, wait)),
-                failure -> reply.complete(failed(id, failure)));
+        answerWrite(id, bytes, stored, result -> new Reply.Accepted(id, result, wait));
     }
 
-    private void broadcast(Request.Handled request, OrderedReply reply) {
+    private void broadcast(Request.Handled request, int bytes) {
         long id = request.id();
-        await(
+        answerWrite(
+                id,
+                bytes + RECORD_OVERHEAD_BYTES,
                 session.broadcastHandled(request.topic(), request.payload(), request.within()),
-                result -> reply.complete(new Reply.Handled(id, result)),
-                failure -> reply.complete(failed(id, failure)));
+                result -> new Reply.Handled(id, result));
     }
 
     private void write(Request.Write request) {
         long id = request.id();
-        OrderedReply reply = enqueue(request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES);
+        long bytes = request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES;
         WriteNote note = new WriteNote(user, request.message(), request.isRestore());
-        await(
+        answerWrite(
+                id,
+                bytes,
                 session.write(request.changes(), note, request.waitFor()),
-                result -> reply.complete(new Reply.Written(id, result.acknowledgement(), request.waitFor())),
-                failure -> reply.complete(failed(id, failure)));
+                result -> new Reply.Written(id, result.acknowledgement(), request.waitFor()));
     }
 
     private WriteNote note(String message) {
@@ -369,12 +368,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     result -> new Reply.Reverted(id, result, wait));
             return;
         }
-        OrderedReply reply = enqueue(bytes + REVERT_OVERHEAD_BYTES);
         WriteNote note = note(request.message());
-        await(
+        answerWrite(
+                id,
+                bytes + REVERT_OVERHEAD_BYTES,
                 withProgress(id, steps -> session.history().revert(request.revert(), note, wait, steps)),
-                result -> reply.complete(new Reply.Reverted(id, result, wait)),
-                failure -> reply.complete(failed(id, failure)));
+                result -> new Reply.Reverted(id, result, wait));
     }
 
     /// The answer takes the same queue as the reports, so it follows them. A client that does not read gets none.
@@ -393,19 +392,21 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         return answer;
     }
 
-    private void purge(long id, Request.Purge request, OrderedReply reply) {
-        await(
+    private void purge(long id, Request.Purge request, int bytes) {
+        answerWrite(
+                id,
+                bytes + RECORD_OVERHEAD_BYTES,
                 session.history()
                         .purge(request.key(), request.deleteBroadcasts(), note(request.message()), request.waitFor()),
-                result -> reply.complete(new Reply.Purged(id, result, request.waitFor())),
-                failure -> reply.complete(failed(id, failure)));
+                result -> new Reply.Purged(id, result, request.waitFor()));
     }
 
-    private void changeService(long id, Request.Service request, OrderedReply reply) {
-        await(
+    private void changeService(long id, Request.Service request, int bytes) {
+        answerWrite(
+                id,
+                bytes + RECORD_OVERHEAD_BYTES,
                 ServiceHandler.apply(request.change(), reader.services()),
-                result -> reply.complete(new Reply.Service(id, Boolean.TRUE.equals(result))),
-                failure -> reply.complete(failed(id, failure)));
+                result -> new Reply.Service(id, Boolean.TRUE.equals(result)));
     }
 
     private void get(Request.Get request) {
@@ -475,24 +476,21 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 .with(failure.valueRefusal());
     }
 
-    private OrderedReply enqueue(long bytes) {
-        OrderedReply reply = new OrderedReply(bytes);
-        orderedReplies.add(reply);
+    /// The reply does not wait for those to earlier requests, because each wait has its own deadline.
+    private <T> void answerWrite(long id, long bytes, CompletableFuture<T> result, Function<T, Reply> toReply) {
+        unansweredWrites++;
         addUnanswered(bytes);
-        return reply;
+        Consumer<Reply> answered = reply -> {
+            unansweredWrites--;
+            addUnanswered(-bytes);
+            reply(reply);
+        };
+        await(result, value -> answered.accept(toReply.apply(value)), failure -> answered.accept(failed(id, failure)));
     }
 
     private void addUnanswered(long bytes) {
         unansweredBytes += bytes;
         totalUnansweredBytes.addAndGet(bytes);
-    }
-
-    private void sendOrderedReplies() {
-        while (!orderedReplies.isEmpty() && orderedReplies.peek().reply != null) {
-            OrderedReply next = orderedReplies.remove();
-            addUnanswered(-next.bytes);
-            reply(next.reply);
-        }
     }
 
     // --- reads and watches
@@ -758,7 +756,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         boolean isReading = reads.size() > (rollouts.expectsReports() || consumer.expectsRequests() ? 1 : 0);
         boolean hasCapacity = unansweredBytes < limit && !isReading && channel.isWritable();
         boolean waitsForNode =
-                unanswered.contains(largeQuery) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
+                unanswered.contains(largeQuery) || unanswered.size() - unansweredWrites >= MAX_UNANSWERED_QUERIES;
         return closing || hasCapacity && !waitsForNode && !isDelayed && !connection.hasReachedFrameLimit();
     }
 
@@ -797,7 +795,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         cancelReads();
         List<CompletableFuture<?>> cancelled = List.copyOf(unanswered);
         unanswered.clear();
-        orderedReplies.clear();
+        unansweredWrites = 0;
         addUnanswered(-unansweredBytes);
         cancelled.forEach(each -> each.cancel(false));
     }
@@ -833,20 +831,5 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         cancelReads();
         post(this::resume);
         return true;
-    }
-
-    /// The replies to broadcasts and writes have the order of the requests.
-    private final class OrderedReply {
-        private final long bytes;
-        private Reply reply;
-
-        private OrderedReply(long bytes) {
-            this.bytes = bytes;
-        }
-
-        private void complete(Reply result) {
-            reply = result;
-            sendOrderedReplies();
-        }
     }
 }

@@ -7,11 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.Handling;
 import dev.rumor.client.Member;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RunningConsumer;
 import dev.rumor.client.Wait;
 import dev.rumor.client.internal.Contents;
 import dev.rumor.client.wire.Release;
@@ -168,6 +171,33 @@ class ClientHandlerTest {
         assertThatThrownBy(() -> client.broadcast("", bytes("c"), Wait.members(2, TestTimeout.LIMIT)))
                 .hasMessage("cannot wait for 2 members: only 1 is active");
         assertThat(read(null, 0)).as("the refused record was not stored").containsExactly("a", "b");
+    }
+
+    @Test
+    void aWaitDoesNotDelayTheOtherRequestsOfItsClient() throws Exception {
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RunningConsumer consumer = client.consume(
+                        ConsumerOptions.of("slow", "slow").temporary(),
+                        record -> {
+                            started.complete(null);
+                            released.join();
+                        },
+                        () -> {})) {
+            Future<Handling> slow =
+                    threads.submit(() -> client.broadcastHandled("slow", bytes("a"), Duration.ofHours(1)));
+            try {
+                started.get();
+                assertThat(client.broadcast("fast", bytes("b"), Wait.all(TestTimeout.LIMIT))
+                                .reached())
+                        .isTrue();
+                assertThat(slow).isNotDone();
+            } finally {
+                released.complete(null);
+            }
+            assertThat(slow.get().orThrow().handledHosts()).isOne();
+        }
     }
 
     @Test
