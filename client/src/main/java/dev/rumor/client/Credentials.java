@@ -44,6 +44,9 @@ public final class Credentials {
 
     private final Supplier<List<Address>> localNodes;
 
+    /// Null until the files were readable.
+    private volatile Loaded lastUsable;
+
     private Credentials(Source source, DowngradeGuard guard) {
         this(source, guard, List::of);
     }
@@ -141,9 +144,18 @@ public final class Credentials {
 
     Loaded load() {
         try {
-            return source.load();
+            Loaded loaded = source.load();
+            if (loaded.certificate() != null || !loaded.tokens().isEmpty()) {
+                lastUsable = loaded;
+            }
+            return loaded;
         } catch (IOException e) {
             throw RumorException.of(ErrorCode.DENIED, e.getMessage());
         }
+    }
+
+    /// Only to recognise a node after the files have gone. The client does not identify itself with the result.
+    Optional<Loaded> lastUsable() {
+        return Optional.ofNullable(lastUsable);
     }
 }

@@ -64,24 +64,22 @@ final class TlsSocket {
     /// @throws IOException with a sentence for the user if the node is not trusted
     /// @throws RumorException if the node refuses the credentials
     static Socket open(Socket socket, Credentials credentials, long process) throws IOException {
-        Credentials.Loaded loaded = credentials.load();
-        // TLS sends a host name without encryption, but not an IP address.
-        String host = socket.getInetAddress().getHostAddress();
-        SSLSocket encrypted = (SSLSocket)
-                context(loaded.certificate()).getSocketFactory().createSocket(socket, host, socket.getPort(), true);
-        configure(encrypted, loaded);
+        Credentials.Loaded loaded;
         try {
-            encrypted.startHandshake();
-        } catch (SSLException | SocketException e) {
-            throw new NotEncryptedException(e);
+            loaded = credentials.load();
+        } catch (RumorException unreadable) {
+            stayCounted(socket, credentials, process);
+            throw unreadable;
         }
+        SSLSocket encrypted = encrypt(socket, loaded, loaded.certificate());
         if (credentials.isLocal() && loaded.tokens().isEmpty()) {
+            stayCounted(encrypted, credentials, process);
             throw RumorException.of(
                     ErrorCode.DENIED,
                     "this node needs credentials: use --token-file, or set RUMOR_DATA_DIR to its data directory");
         }
         try {
-            authenticate(encrypted, loaded, process);
+            authenticate(encrypted, loaded, process, true);
         } catch (CertificateException e) {
             String message = credentials.isLocal()
                     ? "it needs credentials: use --token-file, or set RUMOR_DATA_DIR to its data directory"
@@ -95,6 +93,34 @@ final class TlsSocket {
         return encrypted;
     }
 
+    /// @param own null if the client has no certificate
+    private static SSLSocket encrypt(Socket socket, Credentials.Loaded credentials, CertifiedKey own)
+            throws IOException {
+        // TLS sends a host name without encryption, but not an IP address.
+        String host = socket.getInetAddress().getHostAddress();
+        SSLSocket encrypted =
+                (SSLSocket) context(own).getSocketFactory().createSocket(socket, host, socket.getPort(), true);
+        configure(encrypted, credentials);
+        try {
+            encrypted.startHandshake();
+        } catch (SSLException | SocketException e) {
+            throw new NotEncryptedException(e);
+        }
+        return encrypted;
+    }
+
+    /// The node counts a process that it refuses, but only if it learns the id of that process.
+    private static void stayCounted(Socket socket, Credentials credentials, long process) {
+        credentials.lastUsable().filter(last -> process != 0).ifPresent(last -> {
+            try {
+                authenticate(
+                        socket instanceof SSLSocket ready ? ready : encrypt(socket, last, null), last, process, false);
+            } catch (IOException | CertificateException | RumorException expected) {
+                // The caller reports the missing credentials, which are the cause.
+            }
+        });
+    }
+
     private static void configure(SSLSocket socket, Credentials.Loaded credentials) {
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setProtocols(PROTOCOLS);
@@ -104,7 +130,7 @@ final class TlsSocket {
         socket.setSSLParameters(parameters);
     }
 
-    private static void authenticate(SSLSocket socket, Credentials.Loaded credentials, long process)
+    private static void authenticate(SSLSocket socket, Credentials.Loaded credentials, long process, boolean usesToken)
             throws IOException, CertificateException {
         byte[] greeting = Handshake.greeting(Handshake.CLIENT);
         byte[] answer = exchange(socket, Handshake.frame(greeting, List.of()));
@@ -123,8 +149,10 @@ final class TlsSocket {
                 .verify(server, proofs, Handshake.statement(Handshake.SERVER, greeting, challenge, server, client));
 
         byte[] statement = Handshake.statement(Handshake.CLIENT, greeting, challenge, server, client);
-        List<Handshake.Proof> own =
-                token.stream().map(each -> each.key().prove(statement)).toList();
+        List<Handshake.Proof> own = token.stream()
+                .filter(each -> usesToken)
+                .map(each -> each.key().prove(statement))
+                .toList();
         byte[] refusal = exchange(socket, Handshake.frame(Handshake.encodeProcess(process), own));
         if (Arrays.equals(refusal, Encoding.utf8(Handshake.NOT_READY))) {
             throw RumorException.refused(ErrorCode.NOT_READY, Handshake.NOT_READY, 0, true);

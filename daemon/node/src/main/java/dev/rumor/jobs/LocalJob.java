@@ -197,6 +197,10 @@ final class LocalJob {
     }
 
     String describeStop() {
+        return describeAbsence() + label(processes.missing().findFirst());
+    }
+
+    private String describeAbsence() {
         if (isConnected()) {
             return "stopped: one of its processes is missing";
         } else if (!refusal.isEmpty()) {
@@ -284,9 +288,11 @@ final class LocalJob {
     }
 
     private String label(Report report) {
-        return processes
-                .find(report.process().id())
-                .filter(_ -> entry.isWatch())
+        return label(processes.find(report.process().id()));
+    }
+
+    private String label(Optional<ProcessState> process) {
+        return process.filter(_ -> entry.isWatch())
                 .flatMap(ProcessState::label)
                 .map(text -> " (" + text + ")")
                 .orElse("");

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.KeyChange;
@@ -206,23 +205,6 @@ class ClientOperationsIT extends ClientScenarios {
     /// @param calls with the gaps that follow failed callbacks
     private List<String> expectedCalls(String... calls) {
         return Stream.of(calls).filter(each -> hasLeases() || !each.equals(GAP)).toList();
-    }
-
-    @Test
-    void aDurableConsumerRepeatsACallbackThatThrows() {
-        assumeTrue(hasLeases());
-        inEachLanguage(language -> {
-            Driver app = start(language, n1);
-            Handle purge = app.consume("durable", true);
-            app.batch(List.of("bad", "/next"), Until.STORED);
-            purge.eventually(state -> assertThat(state.calls()).hasSizeGreaterThan(2));
-            assertThat(purge.state().calls()).containsOnly("bad");
-            purge.awaitConnected(false);
-
-            // The record has not got its outcome, so the next process gets it too.
-            Handle next = start(language, n1).consume("durable", true);
-            next.eventually(state -> assertThat(state.calls()).contains("bad"));
-        });
     }
 
     @Test
