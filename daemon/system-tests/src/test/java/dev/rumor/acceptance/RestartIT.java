@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RumorClient;
 import dev.rumor.node.StoppedNode;
+import dev.rumor.trial.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,20 +203,15 @@ class RestartIT {
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        Files.createDirectories(to);
-        try (Stream<Path> files = Files.list(from)) {
+        Files.createDirectories(to.getParent());
+        try (Stream<Path> files = Files.walk(from)) {
             for (Path each : files.toList()) {
-                Files.copy(each, to.resolve(each.getFileName()));
+                Files.copy(each, to.resolve(from.relativize(each)));
             }
         }
     }
 
     private static void delete(Path data) throws IOException {
-        try (Stream<Path> files = Files.list(data)) {
-            for (Path each : files.toList()) {
-                Files.delete(each);
-            }
-        }
-        Files.delete(data);
+        new ScratchDirectory(data).close();
     }
 }

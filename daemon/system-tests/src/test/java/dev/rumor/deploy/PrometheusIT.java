@@ -30,7 +30,7 @@ class PrometheusIT {
 
         assertThat(ExternalTool.required("promtool")
                         .run("", "check", "config", "--lint=all", "--lint-fatal", copy.toString()))
-                .contains("is valid prometheus config file syntax", "30 rules found");
+                .contains("is valid prometheus config file syntax", "32 rules found");
     }
 
     @Test

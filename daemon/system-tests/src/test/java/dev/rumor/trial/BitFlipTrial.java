@@ -50,7 +50,7 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
     private static final String DAMAGED_NODE = "n3";
 
     /// Files of a data directory that contain no records.
-    private static final Set<String> FILES_WITHOUT_RECORDS = Set.of("node", "lock", "usage");
+    private static final Set<String> FILES_WITHOUT_RECORDS = Set.of("node", "lock", "usage", "consumers");
 
     @Option(names = "--records", paramLabel = "N", description = "Number of records in the log (${DEFAULT-VALUE}).")
     private int records = 4_000;
