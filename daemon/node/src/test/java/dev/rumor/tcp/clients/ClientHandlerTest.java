@@ -178,7 +178,7 @@ class ClientHandlerTest {
         CompletableFuture<Void> started = new CompletableFuture<>();
         CompletableFuture<Void> released = new CompletableFuture<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RunningConsumer consumer = client.consume(
+                RunningConsumer _ = client.consume(
                         ConsumerOptions.of("slow", "slow").temporary(),
                         record -> {
                             started.complete(null);
