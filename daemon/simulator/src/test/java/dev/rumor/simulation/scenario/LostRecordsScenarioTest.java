@@ -132,6 +132,33 @@ class LostRecordsScenarioTest {
         cluster.assertAllHave("key", "third");
     }
 
+    /// The majority could have the changes, and a watch would get a lease without them after the partition.
+    @Test
+    void aMinorityGivesUpNoRecords() {
+        cluster = KeyCluster.started(4, ROOMY);
+        SimulatedHost writer = cluster.host(3);
+        Origin origin = writer.origin();
+        List<SimulatedHost> others = List.of(cluster.host(0), cluster.host(1), cluster.host(2));
+        others.forEach(SimulatedHost::kill);
+        cluster.write(3, put("lost", "value"));
+        cluster.damageLastRecord(3);
+        cluster.write(3, put("key", "value"));
+        cluster.restart(3);
+        others.forEach(SimulatedHost::start);
+        cluster.runUntil(() -> !writer.disk().skipped(origin).isEmpty());
+        cluster.host(0).kill();
+        cluster.host(1).kill();
+
+        cluster.run(90);
+        assertThat(cluster.map(3).hasLostRecords()).isFalse();
+
+        cluster.host(0).start();
+        cluster.host(1).start();
+        cluster.run(90);
+        assertThat(cluster.map(3).hasLostRecords()).isTrue();
+        cluster.assertAllHave("key", "value");
+    }
+
     /// A restored directory has continued its log, and only a map still has a write of the other continuation.
     @Test
     void aWriteThatOnlyAMapHasLosesAReportedConflictWithItsOwnOrigin() {

@@ -1,5 +1,6 @@
 package dev.rumor.state.cluster;
 
+import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.CommitPlanner;
@@ -286,7 +287,7 @@ public final class CatchUp {
         if (isActive(own) && (need == Need.JOINING || isAlone || hasLinks())) {
             need = Need.NONE;
         }
-        if (shortage.hasUnloadedMap()) {
+        if (shortage.hasUnloadedMap() || !hasMajority()) {
             gapSince = context.nanos(); // the missing changes are not lost
         } else if (isAlone && context.nanos() >= linkedAt + GIVE_UP_NANOS
                 || hasLinks() && context.nanos() >= gapSince + GIVE_UP_NANOS) {
@@ -294,6 +295,15 @@ public final class CatchUp {
         }
         copier.restart();
         postpone();
+    }
+
+    /// A wait can have succeeded on the other members, so a minority cannot know that a change is lost.
+    private boolean hasMajority() {
+        List<Status.MemberStatus> members = context.status().members();
+        long absent = members.stream()
+                .filter(each -> each.reachability() == Status.Reachability.ABSENT)
+                .count();
+        return absent == 0 || 2 * absent < members.size();
     }
 
     /// Other members have more than this node, but no two of them have confirmed it.
