@@ -52,7 +52,13 @@ record JobKind(
     /// The question follows its records closely, and a repeated one would take much longer than the disk.
     private CompletableFuture<Void> awaitRecords(JobCodec.Inquiry inquiry) {
         long deadline = System.nanoTime() + MAX_HOLD.toNanos();
-        return LoopPolling.until(node, () -> isStored(inquiry) || System.nanoTime() - deadline >= 0);
+        return LoopPolling.until(node, () -> {
+            if (isStored(inquiry)) {
+                return true;
+            }
+            node.store().hurry();
+            return System.nanoTime() - deadline >= 0;
+        });
     }
 
     /// The map can also have a value without its record, and then saves it itself.

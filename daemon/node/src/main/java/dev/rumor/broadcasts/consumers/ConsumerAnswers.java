@@ -2,8 +2,8 @@ package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.keys.replica.MemberEntries.Known;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.entries.ConsumerEntry;
@@ -24,7 +24,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,16 +62,12 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     private final LocalConsumers local;
     private final LocalConsumer.Context context;
     private final LongSupplier entriesHash;
-    private final ToLongFunction<Origin> stored;
+    private final FeatureHost node;
     private final Set<Held> held = new LinkedHashSet<>();
     private boolean isCheckPosted;
 
-    ConsumerAnswers(
-            LocalConsumers local,
-            LocalConsumer.Context context,
-            LongSupplier entriesHash,
-            ToLongFunction<Origin> stored) {
-        this.stored = stored;
+    ConsumerAnswers(LocalConsumers local, LocalConsumer.Context context, LongSupplier entriesHash, FeatureHost node) {
+        this.node = node;
         this.self = context.self();
         this.entriesHash = entriesHash;
         this.local = local;
@@ -88,6 +83,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
                 send(inquiry.subject(), Map.of(), reply);
             } else {
                 held.add(new Held(inquiry, reply));
+                hurryUnlessStored(inquiry.subject());
             }
         });
     }
@@ -109,7 +105,14 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     }
 
     private boolean isStored(Subject subject) {
-        return stored.applyAsLong(subject.origin()) >= subject.numbers().getLast() || isTrimmed(subject);
+        return node.node().stored(subject.origin()) >= subject.numbers().getLast() || isTrimmed(subject);
+    }
+
+    /// The record itself does not say that its sender waits.
+    private void hurryUnlessStored(Subject subject) {
+        if (!isStored(subject)) {
+            node.store().hurry();
+        }
     }
 
     private boolean isSettled(Subject subject) {
@@ -122,6 +125,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
             isCheckPosted = context.node().tryPost(() -> {
                 isCheckPosted = false;
                 held.stream().filter(each -> isSettled(each.subject)).toList().forEach(Held::release);
+                held.forEach(each -> hurryUnlessStored(each.subject));
             });
         }
     }

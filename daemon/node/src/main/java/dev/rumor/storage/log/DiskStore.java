@@ -211,6 +211,11 @@ public final class DiskStore implements Store {
         append(run, backlogBytes + run.cost() > MAX_DEFERRED_BYTES);
     }
 
+    @Override
+    public void hurry() {
+        writer.hurry();
+    }
+
     private void append(Run run, boolean isUrgent) {
         OriginIndex existing = index.getOrCreate(run.origin());
         if (run.end().number() <= existing.begin().number()) {

@@ -100,6 +100,7 @@ public final class LogWriter {
 
     private final LinkedTransferQueue<WriteRequest> queue = new LinkedTransferQueue<>();
     private final AtomicInteger urgentRequests = new AtomicInteger();
+    private volatile boolean isHurried;
     private final StoreOptions options;
     private final Disk disk;
     private final DirectoryFormat format;
@@ -158,6 +159,12 @@ public final class LogWriter {
             urgentRequests.incrementAndGet();
             LockSupport.unpark(thread);
         }
+    }
+
+    /// See [Store#hurry].
+    void hurry() {
+        isHurried = true;
+        LockSupport.unpark(thread);
     }
 
     private static boolean isUrgent(WriteRequest request) {
@@ -319,9 +326,12 @@ public final class LogWriter {
 
     private void awaitUrgentRequest() {
         long end = System.nanoTime() + MAX_DEFER_NANOS;
-        for (long left = MAX_DEFER_NANOS; left > 0 && urgentRequests.get() <= 0; left = end - System.nanoTime()) {
+        for (long left = MAX_DEFER_NANOS;
+                left > 0 && !isHurried && urgentRequests.get() <= 0;
+                left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
+        isHurried = false;
     }
 
     private static long cost(WriteRequest request) {

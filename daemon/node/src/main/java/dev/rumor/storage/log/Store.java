@@ -39,6 +39,9 @@ public interface Store extends AutoCloseable {
         append(run);
     }
 
+    /// Ends the delay of the deferred runs, or of the next one if there is none.
+    default void hurry() {}
+
     /// Remembers that these records are lost, see [Effect.Skip].
     void skip(Origin origin, Gap gap);
 
