@@ -2,8 +2,8 @@ package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
-import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.keys.replica.MemberEntries.Known;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.entries.ConsumerEntry;
@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,12 +63,19 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     private final LocalConsumers local;
     private final LocalConsumer.Context context;
     private final LongSupplier entriesHash;
-    private final FeatureHost node;
+    private final ToLongFunction<Origin> stored;
+    private final Runnable hurryStore;
     private final Set<Held> held = new LinkedHashSet<>();
     private boolean isCheckPosted;
 
-    ConsumerAnswers(LocalConsumers local, LocalConsumer.Context context, LongSupplier entriesHash, FeatureHost node) {
-        this.node = node;
+    ConsumerAnswers(
+            LocalConsumers local,
+            LocalConsumer.Context context,
+            LongSupplier entriesHash,
+            ToLongFunction<Origin> stored,
+            Runnable hurryStore) {
+        this.stored = stored;
+        this.hurryStore = hurryStore;
         this.self = context.self();
         this.entriesHash = entriesHash;
         this.local = local;
@@ -105,13 +113,13 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     }
 
     private boolean isStored(Subject subject) {
-        return node.node().stored(subject.origin()) >= subject.numbers().getLast() || isTrimmed(subject);
+        return stored.applyAsLong(subject.origin()) >= subject.numbers().getLast() || isTrimmed(subject);
     }
 
     /// The record itself does not say that its sender waits.
     private void hurryUnlessStored(Subject subject) {
         if (!isStored(subject)) {
-            node.store().hurry();
+            hurryStore.run();
         }
     }
 

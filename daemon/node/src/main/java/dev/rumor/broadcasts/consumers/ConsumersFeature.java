@@ -68,7 +68,8 @@ public final class ConsumersFeature implements NodeFeature {
                 clock,
                 System::nanoTime);
         this.local = new LocalConsumers(context, registry, mayConnect, log);
-        this.answers = new ConsumerAnswers(local, context, registry.entries()::hash, host);
+        this.answers =
+                new ConsumerAnswers(local, context, registry.entries()::hash, host.node()::stored, host.store()::hurry);
         this.findings = new ConsumerFindings(context, local, parts.queries());
         this.cluster = new ClusterConsumers<>(parts, registry, answers);
         local.onChange(() -> {

@@ -63,6 +63,8 @@ class LocalConsumerTest {
     private final TestNodes nodes = new TestNodes();
     private final AtomicLong clock = new AtomicLong(System.currentTimeMillis());
     private final Set<String> revoked = ConcurrentHashMap.newKeySet();
+    private final AtomicLong storedUpTo = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong hurries = new AtomicLong();
     private Rumor node;
     private LocalConsumers local;
     private ConsumerAnswers answers;
@@ -104,7 +106,12 @@ class LocalConsumerTest {
             registry.entries().entriesChanged(List.of(), true);
             return consumers;
         });
-        answers = new ConsumerAnswers(local, context, () -> 0, host.node()::stored);
+        answers = new ConsumerAnswers(
+                local,
+                context,
+                () -> 0,
+                origin -> Math.min(storedUpTo.get(), host.node().stored(origin)),
+                hurries::incrementAndGet);
         findings = new ConsumerFindings(context, local, queries);
         stream = onLoop(() -> local.open(ConsumerOptions.of("purge"), CLIENT)).join();
     }
@@ -167,6 +174,31 @@ class LocalConsumerTest {
                 .execute(() -> answers.answerInquiry(
                         ConsumerCodec.encode(new Inquiry(subject, List.of(), 0)), answer::complete));
         return ConsumerCodec.decodeResults(answer.join()).orElseThrow().all().getFirst();
+    }
+
+    @Test
+    void theQuestionOfAWaitEndsTheDelayOfTheDiskAndIsAnsweredWhenTheRecordIsStored() {
+        RecordId id = deliver();
+        acknowledge(id, Outcome.HANDLED);
+        storedUpTo.set(0);
+        Subject subject =
+                new Subject(ApiMapper.origin(id), List.of(id.number()), "cache", SentRecord.checksum(PAYLOAD), true);
+        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        onLoop(() -> {
+            answers.answerInquiry(ConsumerCodec.encode(new Inquiry(subject, List.of(), 60_000)), answer::complete);
+            return null;
+        });
+        assertThat(hurries).hasPositiveValue();
+        assertThat(answer).isNotDone();
+
+        storedUpTo.set(Long.MAX_VALUE);
+        onLoop(() -> {
+            answers.resultsChanged();
+            return null;
+        });
+        Result result =
+                ConsumerCodec.decodeResults(answer.join()).orElseThrow().all().getFirst();
+        assertThat(result.state()).isEqualTo(State.HANDLED);
     }
 
     @Test
