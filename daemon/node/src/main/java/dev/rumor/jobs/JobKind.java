@@ -56,7 +56,7 @@ record JobKind(
             if (isStored(inquiry)) {
                 return true;
             }
-            node.store().hurry();
+            node.hurryStore();
             return System.nanoTime() - deadline >= 0;
         });
     }

@@ -69,7 +69,7 @@ public final class ConsumersFeature implements NodeFeature {
                 System::nanoTime);
         this.local = new LocalConsumers(context, registry, mayConnect, log);
         this.answers =
-                new ConsumerAnswers(local, context, registry.entries()::hash, host.node()::stored, host.store()::hurry);
+                new ConsumerAnswers(local, context, registry.entries()::hash, host.node()::stored, host::hurryStore);
         this.findings = new ConsumerFindings(context, local, parts.queries());
         this.cluster = new ClusterConsumers<>(parts, registry, answers);
         local.onChange(() -> {

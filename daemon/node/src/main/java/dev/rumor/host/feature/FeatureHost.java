@@ -19,6 +19,11 @@ public interface FeatureHost extends NodeLoop {
 
     Store store();
 
+    /// Call it when a wait needs a record that is not on the disk yet, because the store delays records of other hosts.
+    default void hurryStore() {
+        store().hurry();
+    }
+
     /// Opens readers of records, and decides which records the log keeps for them.
     Subscriptions subscriptions();
 
