@@ -3,6 +3,7 @@ package dev.rumor.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -242,6 +243,7 @@ class JobProcessIT {
         List<String> command =
                 new ArrayList<>(List.of("env", "RUMOR_DATA_DIR=" + host.path("local"), Program.LAUNCHER.toString()));
         command.addAll(List.of(arguments));
+        command.add("--timeout=" + TestTimeout.OPTION);
         return Program.start(host.home, "setsid", command.toArray(String[]::new));
     }
 

@@ -30,10 +30,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("workers")
 class ClientFaultsIT extends ClientScenarios {
 
-    /// A small log, so that a scenario can fill it.
+    /// A small log, so that a scenario can fill it. It has two segments, because a trim of the only one would also
+    /// delete the newest records.
     @Override
     String[] daemonOptions() {
-        return "--max-payload 4KiB --retain-bytes 512KiB --retain-hard 1MiB".split(" ");
+        return "--max-payload 4KiB --retain-bytes 2MiB --retain-hard 4MiB".split(" ");
     }
 
     @Test
@@ -166,7 +167,7 @@ class ClientFaultsIT extends ClientScenarios {
             app.broadcast("/dropped", Until.ALL);
             together(() -> {
                 try (RumorClient client = n1.client()) {
-                    for (int k = 0; k < 100; k++) {
+                    for (int k = 0; k < 200; k++) {
                         client.broadcastAsync(
                                         "fill", Collections.nCopies(8, new byte[4_000]), Wait.all(TestTimeout.LIMIT))
                                 .join();
