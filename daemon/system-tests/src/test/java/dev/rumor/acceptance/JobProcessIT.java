@@ -243,7 +243,9 @@ class JobProcessIT {
         List<String> command =
                 new ArrayList<>(List.of("env", "RUMOR_DATA_DIR=" + host.path("local"), Program.LAUNCHER.toString()));
         command.addAll(List.of(arguments));
-        command.add("--timeout=" + TestTimeout.OPTION);
+        if (!arguments[0].equals("cluster")) {
+            command.add("--timeout=" + TestTimeout.OPTION);
+        }
         return Program.start(host.home, "setsid", command.toArray(String[]::new));
     }
 
