@@ -154,7 +154,7 @@ public final class Credentials {
         }
     }
 
-    /// Only to recognise a node after the files have gone. The client does not identify itself with the result.
+    /// The client uses these to recognise a node after the files have gone. It never identifies itself with them.
     Optional<Loaded> lastUsable() {
         return Optional.ofNullable(lastUsable);
     }

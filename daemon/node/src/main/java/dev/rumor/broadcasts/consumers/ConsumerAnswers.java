@@ -116,7 +116,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         return stored.applyAsLong(subject.origin()) >= subject.numbers().getLast() || isTrimmed(subject);
     }
 
-    /// The record itself does not say that its sender waits.
+    /// The store may have deferred the record, because only the question shows that someone waits for it.
     private void hurryUnlessStored(Subject subject) {
         if (!isStored(subject)) {
             hurryStore.run();

@@ -19,7 +19,7 @@ public interface FeatureHost extends NodeLoop {
 
     Store store();
 
-    /// Call it when a wait needs a record that is not on the disk yet, because the store delays records of other hosts.
+    /// The store delays the records of other hosts. Call this method when a wait needs one of them on the disk.
     default void hurryStore() {
         store().hurry();
     }

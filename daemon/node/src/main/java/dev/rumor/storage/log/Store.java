@@ -39,7 +39,7 @@ public interface Store extends AutoCloseable {
         append(run);
     }
 
-    /// Ends the delay of the deferred runs, or of the next one if there is none.
+    /// Writes the deferred runs now. If no run is waiting, the store writes the next one without delay.
     default void hurry() {}
 
     /// Remembers that these records are lost, see [Effect.Skip].

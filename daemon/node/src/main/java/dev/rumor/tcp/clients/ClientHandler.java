@@ -476,7 +476,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 .with(failure.valueRefusal());
     }
 
-    /// The reply does not wait for those to earlier requests, because each wait has its own deadline.
+    /// Each wait has its own deadline, so a reply can overtake the replies to earlier requests.
     private <T> void answerWrite(long id, long bytes, CompletableFuture<T> result, Function<T, Reply> toReply) {
         unansweredWrites++;
         addUnanswered(bytes);
