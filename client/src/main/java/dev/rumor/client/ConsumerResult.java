@@ -72,7 +72,7 @@ public final class ConsumerResult extends WrappedResult<HandlingReply.Result> {
 
     /// The number of processes that have handled the record; 0 in each other state than [State#HANDLED].
     public int processes() {
-        return state == State.HANDLED ? content.getFurtherProcesses() + 1 : 0;
+        return state == State.HANDLED && !host().isEmpty() ? content.getFurtherProcesses() + 1 : 0;
     }
 
     /// Whether all processes of a temporary consumer or job have ended without a result. Its state is then

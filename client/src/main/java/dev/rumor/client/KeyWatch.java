@@ -187,6 +187,11 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         report(cursor, GateReport.newBuilder().setFailure(reason).setOutput(end));
     }
 
+    /// Fails only the rollouts of these keys, unless there are none.
+    void reportRefusal(String cursor, String reason, List<String> keys) {
+        report(cursor, GateReport.newBuilder().setFailure(reason).addAllRefused(keys));
+    }
+
     private void report(String cursor, GateReport.Builder report) {
         if (job == null ? gate.isEmpty() : !job.getGate()) {
             throw new IllegalStateException("this watch is not a gate; use openGate");

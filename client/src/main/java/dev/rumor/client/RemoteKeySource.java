@@ -14,22 +14,27 @@ import org.jspecify.annotations.NullMarked;
 final class RemoteKeySource implements ValueWatch.KeySource {
 
     private final String prefix;
+    private final List<String> declared;
     private final WatchReporter reporter;
     private final KeyWatch watch;
     private volatile String refusal = "";
 
+    /// @param declared see [JobReport.Flags#declared]
     RemoteKeySource(
             String prefix,
             String name,
+            List<String> declared,
             ClientProcess process,
             Address node,
             ConnectOptions connect,
             ClientIdentity identity,
             Consumer<String> log) {
         this.prefix = prefix;
+        this.declared = declared;
         reporter = new WatchReporter(name, () -> refusal);
         reporter.setProcess(process);
-        reporter.describeJob(JobReport.ofWatch(prefix, JobReport.Result.NONE));
+        reporter.describeJob(
+                JobReport.ofWatch(prefix, JobReport.Result.NONE, new JobReport.Flags(declared, List.of())));
         watch = reporter.openJob(name, List.of(prefix), true, List.of(node), connect, identity, log);
     }
 
@@ -39,14 +44,16 @@ final class RemoteKeySource implements ValueWatch.KeySource {
     }
 
     @Override
-    public void acknowledge(String cursor, String newRefusal) {
+    public void acknowledge(String cursor, String newRefusal, List<String> refusedKeys) {
+        JobReport.Flags flags = new JobReport.Flags(declared, refusedKeys);
         refusal = newRefusal;
+        watch.reportScope(flags.scope(prefix));
         if (newRefusal.isEmpty()) {
             watch.reportSuccess(cursor);
         } else {
-            watch.reportFailure(cursor, newRefusal);
+            watch.reportRefusal(cursor, newRefusal, refusedKeys);
         }
-        reporter.describeJob(JobReport.ofWatch(prefix, JobReport.Result.of(cursor, newRefusal)));
+        reporter.describeJob(JobReport.ofWatch(prefix, JobReport.Result.of(cursor, newRefusal), flags));
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.security.TrustedOrigins;
+import dev.rumor.client.wire.CachePurges;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.Library;
 import dev.rumor.client.wire.RequestLimits;
@@ -488,7 +489,25 @@ public final class RumorClient implements AutoCloseable {
     /// @param within 1 ms to 24 h
     public Handling broadcastHandled(String topic, byte[] payload, Duration within) {
         Arguments.required(payload, "payload");
-        ClientRequest.Builder request = broadcastRequest(topic, List.of(payload), Wait.local());
+        return sendHandled(broadcastRequest(topic, List.of(payload), Wait.local()), within);
+    }
+
+    /// Removes keys from the caches with this name in all processes, without keeping such a cache in this one. The
+    /// result is handled when no process can serve the old values. The daemon does not wait for absent hosts.
+    /// You can safely repeat the call.
+    ///
+    /// @param keys the empty key, or more than 4,096 keys, clear the cache
+    /// @param within 1 ms to 24 h
+    public Handling purge(String cache, List<String> keys, Duration within) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getBroadcastBuilder()
+                .getPurgeBuilder()
+                .setCache(Arguments.required(cache, "cache"))
+                .addAllKeys(CachePurges.limit(Arguments.allRequired(keys, "keys")));
+        return sendHandled(request, within);
+    }
+
+    private Handling sendHandled(ClientRequest.Builder request, Duration within) {
         request.getBroadcastBuilder()
                 .setHandledWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
         BroadcastReply reply =
@@ -809,7 +828,7 @@ public final class RumorClient implements AutoCloseable {
         return ValueWatch.start(
                 prefix,
                 name,
-                log -> new RemoteKeySource(prefix, name, process, address, options, identity, log),
+                log -> new RemoteKeySource(prefix, name, List.of(), process, address, options, identity, log),
                 () -> endProcess(process),
                 onChange,
                 options.timeout());

@@ -24,7 +24,7 @@ final class CommandGroups implements IHelpSectionRenderer {
     @Override
     public String render(Help help) {
         return group(help, "Start", "cluster daemon status")
-                + group(help, "Send and receive", "broadcast tail read consumers")
+                + group(help, "Send and receive", "broadcast purge tail read consumers")
                 + group(help, "Use keys", "set get list delete watch")
                 + group(help, "Go to production", "init access doctor")
                 + group(help, "Configure programs", "apply deploy rollout usage schema history revert import export")

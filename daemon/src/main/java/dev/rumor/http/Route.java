@@ -35,8 +35,10 @@ public record Route(
         AUTHENTICATED
     }
 
-    /// The only parameter that may occur several times. No separator is possible, because a topic can contain any.
     public static final String TOPICS = "topics";
+
+    /// The parameters that may occur several times. No separator is possible, because their values can contain any.
+    static final Set<String> REPEATED = Set.of(TOPICS, "key");
 
     private static final String ANY = "*";
     private static final String REST = "**";

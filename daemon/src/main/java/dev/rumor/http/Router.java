@@ -139,7 +139,7 @@ final class Router {
                 String known = String.join(", ", new TreeSet<>(route.queryParameters()));
                 throw HttpError.invalid("unknown parameter '" + printable(name) + "'"
                         + (known.isEmpty() ? "" : "; known parameters: " + known));
-            } else if (values.size() > 1 && !name.equals(Route.TOPICS)) {
+            } else if (values.size() > 1 && !Route.REPEATED.contains(name)) {
                 throw HttpError.invalid("the parameter '" + name + "' occurs more than once");
             }
         });

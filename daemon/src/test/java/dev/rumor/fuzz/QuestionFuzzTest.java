@@ -217,7 +217,7 @@ class QuestionFuzzTest {
                 JobsQuery.getDefaultInstance(),
                 JobCodec::decodeInquiry,
                 JobCodec::encode,
-                new JobCodec.Inquiry(Set.of("a"), Optional.of(Map.of(ORIGIN, 9L)), List.of(7L)));
+                new JobCodec.Inquiry(Set.of("a"), Optional.of(Map.of(ORIGIN, 9L)), Set.of(8L), List.of(7L)));
         add(
                 QUESTIONS,
                 RestartsQuery.getDefaultInstance(),

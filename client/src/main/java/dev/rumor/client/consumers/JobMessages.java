@@ -34,6 +34,8 @@ public final class JobMessages {
                 .setFailure(job.result().failure())
                 .setBehind(job.result().isBehind())
                 .setOmitsInstances(job.result().omitsInstances())
+                .addAllDeclared(job.flags().declared())
+                .addAllRefused(job.flags().refused())
                 .setActivity(job.activity().kind().label())
                 .setActivityText(job.activity().text());
         job.pacing().map(JobMessages::toProtobuf).ifPresent(report::setPacing);
@@ -89,8 +91,13 @@ public final class JobMessages {
             boolean standsAlone = keys.size() <= MAX_KEYS || ManifestKey.matches(key);
             byFolder.putIfAbsent(standsAlone ? key : key.substring(0, key.lastIndexOf('/') + 1), key);
         }
-        if (byFolder.size() <= MAX_KEYS) {
+        if (keys.size() <= MAX_KEYS) {
             return AwaitJobsRequest.newBuilder().addAllKeys(byFolder.values());
+        } else if (byFolder.size() <= MAX_KEYS) {
+            // With any prefix, the daemon does not take the keys for a complete list, and counts each refused flag.
+            return AwaitJobsRequest.newBuilder()
+                    .addAllKeys(byFolder.values())
+                    .setPrefix(byFolder.firstEntry().getValue());
         }
         return AwaitJobsRequest.newBuilder().setPrefix(commonFolder(byFolder.firstKey(), byFolder.lastKey()));
     }

@@ -1,10 +1,13 @@
 package dev.rumor.client.consumers;
 
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.Labelled;
 import dev.rumor.client.RecordId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// The settings and the last result of a job, see [WatchReporter#describeJob].
@@ -21,9 +24,27 @@ public record JobReport(
         List<String> signers,
         Result result,
         Optional<Pacing> pacing,
-        Activity activity) {
+        Activity activity,
+        Flags flags) {
 
-    /// The limit for the prefixes, and for the signers.
+    /// The keys of a watch of flags, with their prefix.
+    ///
+    /// @param declared empty if the job uses all keys
+    /// @param refused the keys that have caused the failure of the result; empty if it concerns all keys
+    public record Flags(List<String> declared, List<String> refused) {
+        public static final Flags NONE = new Flags(List.of(), List.of());
+
+        /// The keys that a deployment can test with this watch.
+        public KeyScope scope(String prefix) {
+            Set<String> names =
+                    declared.stream().map(key -> key.substring(prefix.length())).collect(Collectors.toSet());
+            return declared.isEmpty()
+                    ? KeyScope.all(List.of(prefix))
+                    : new KeyScope(List.of(prefix), names, List.of(), List.of(), Set.of(), Set.of());
+        }
+    }
+
+    /// The limit for the prefixes, for the signers, and for the flags.
     public static final int MAX_ITEMS = 256;
 
     /// @param cursor of the attempted keys; empty before the first attempt, and if the job cannot run
@@ -65,8 +86,8 @@ public record JobReport(
         }
     }
 
-    public static JobReport ofWatch(String prefix, Result result) {
-        return new JobReport(true, "", "", List.of(prefix), List.of(), result, Optional.empty(), Activity.IDLE);
+    public static JobReport ofWatch(String prefix, Result result, Flags flags) {
+        return new JobReport(true, "", "", List.of(prefix), List.of(), result, Optional.empty(), Activity.IDLE, flags);
     }
 
     public JobReport with(Result newest) {
@@ -74,6 +95,6 @@ public record JobReport(
     }
 
     public JobReport with(Result newest, Activity current) {
-        return new JobReport(isWatch, file, directory, prefixes, signers, newest, pacing, current);
+        return new JobReport(isWatch, file, directory, prefixes, signers, newest, pacing, current, flags);
     }
 }

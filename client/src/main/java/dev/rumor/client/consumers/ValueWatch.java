@@ -10,6 +10,7 @@ import dev.rumor.client.WatchedValues;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +32,8 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
         Optional<KeyEvent> next();
 
         /// @param refusal empty if the application has accepted the values at this cursor
-        void acknowledge(String cursor, String refusal);
+        /// @param refusedKeys see [JobReport.Flags#refused]
+        void acknowledge(String cursor, String refusal, List<String> refusedKeys);
     }
 
     private final String prefix;
@@ -99,7 +101,7 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
             } else if (next.get() instanceof KeyEvent.Live live) {
                 refusal = hasChanged ? offer(received) : refusal;
                 hasChanged = false;
-                source.acknowledge(live.cursor(), refusal);
+                source.acknowledge(live.cursor(), refusal, List.of());
                 if (refusal.isEmpty()) {
                     accepted.countDown();
                 }

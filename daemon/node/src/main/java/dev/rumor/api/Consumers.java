@@ -48,6 +48,9 @@ public interface Consumers {
     /// @param connection 0 unless the attempt begins
     CompletableFuture<Attempt.Answer> attempt(String name, long process, long connection, Attempt attempt);
 
+    /// See [dev.rumor.client.RumorClient#purge].
+    CompletableFuture<Handling> purge(String cache, List<String> keys, Duration within);
+
     /// Needs the right to read or write the topic. A write of keys has no consumers.
     CompletableFuture<Handling> handling(RecordId id);
 

@@ -21,8 +21,10 @@ public interface Jobs {
 
     /// Completes when a wait on any member would count the process. Needs the right to watch the prefix.
     ///
+    /// @param declared see [dev.rumor.client.consumers.JobReport.Flags#declared]
     /// @param resumes whether the process has had an earlier stream
-    CompletableFuture<NamedWatch> watch(String name, String prefix, ClientProcess process, boolean resumes);
+    CompletableFuture<NamedWatch> watch(
+            String name, String prefix, List<String> declared, ClientProcess process, boolean resumes);
 
     /// Returns the jobs of this client, and those whose keys it may get or set.
     ///

@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// The keys for one process of a watch with a name, which is a temporary job without files. The stream begins with all
@@ -9,8 +10,9 @@ public interface NamedWatch extends Batches<KeyBatch> {
 
     /// @param cursor of a `Live` event
     /// @param refusal why the program keeps its earlier values; empty if it has accepted those at the cursor
+    /// @param refusedKeys see [dev.rumor.client.consumers.JobReport.Flags#refused]
     /// @throws NodeException if the cursor is invalid
-    void acknowledge(String cursor, String refusal);
+    void acknowledge(String cursor, String refusal, List<String> refusedKeys);
 
     /// A sign of life, which the node needs every 30 seconds.
     void signal();

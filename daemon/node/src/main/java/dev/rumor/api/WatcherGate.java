@@ -1,6 +1,7 @@
 package dev.rumor.api;
 
 import dev.rumor.client.KeyScope;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// The command of a watcher. The member is healthy only after the command has succeeded with the staged values. Any
@@ -20,6 +21,9 @@ public interface WatcherGate {
     ///
     /// @param output the last lines of the command, of which the node keeps the last 2,000 characters; may be empty
     void failed(String cursor, String reason, String output);
+
+    /// Like [#failed] for the rollouts of these keys, and like [#succeeded] for the others. Without keys, all fail.
+    void refused(String cursor, String reason, List<String> keys);
 
     /// A sign of life of a watch with a name, and of no other watcher. Its processes together are one gate: a
     /// refusal fails it, but a process that starts, ends or is silent does not count while another has accepted

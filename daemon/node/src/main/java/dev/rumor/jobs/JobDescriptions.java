@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Makes the entry of a job from its report, with a limited size and only the keys that its client may get.
 public final class JobDescriptions {
@@ -30,6 +32,10 @@ public final class JobDescriptions {
     public static long id(String... parts) {
         byte[] text = String.join("\0", parts).getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.wrap(Sha256.newDigest().digest(text)).getLong();
+    }
+
+    static Set<Long> hashes(List<String> keys) {
+        return keys.stream().map(JobDescriptions::id).collect(Collectors.toUnmodifiableSet());
     }
 
     /// A job that has lost a right, or cannot run, still counts for the keys that it had.
@@ -54,15 +60,20 @@ public final class JobDescriptions {
                 ShortText.first(file, MAX_PATH_CHARACTERS),
                 isTemporary ? "" : ShortText.first(report.directory(), MAX_PATH_CHARACTERS),
                 limit(prefixes),
+                hashes(report.flags().declared()),
                 Optional.of(report.signers()).filter(JobDescriptions::fits),
                 report.pacing(),
                 Lifespan.of(isTemporary));
     }
 
-    /// The last entry, with the prefixes of all.
+    /// The last entry, with the prefixes and the flags of all.
     static JobEntry union(List<JobEntry> entries) {
         SortedSet<String> prefixes = new TreeSet<>();
         entries.forEach(each -> prefixes.addAll(each.prefixes()));
+        Set<Long> declared =
+                entries.stream().flatMap(each -> each.declared().stream()).collect(Collectors.toUnmodifiableSet());
+        boolean usesAll = declared.size() > JobEntry.MAX_DECLARED
+                || entries.stream().anyMatch(each -> each.declared().isEmpty());
         JobEntry last = entries.getLast();
         return new JobEntry(
                 last.name(),
@@ -71,6 +82,7 @@ public final class JobDescriptions {
                 last.file(),
                 last.directory(),
                 limit(prefixes),
+                usesAll ? Set.of() : declared,
                 last.signers(),
                 last.pacing(),
                 last.lifespan());

@@ -74,8 +74,9 @@ record JobKind(
 
     private byte[] encodeAnswers(JobCodec.Inquiry inquiry) {
         JobKeys current = keys.get();
-        Map<Long, Answer> answers = local.map(
-                job -> inquiry.after().map(after -> result(job, after, current)).orElseGet(job::status));
+        Map<Long, Answer> answers = local.map(job -> inquiry.after()
+                .map(after -> result(job, after, inquiry.keys(), current))
+                .orElseGet(job::status));
         return JobCodec.encodeAnswers(
                 answers, isStored(inquiry) ? OptionalLong.of(registry.entries().hash()) : OptionalLong.empty());
     }
@@ -86,8 +87,8 @@ record JobKind(
     }
 
     /// A job gets a cursor only with a change of its keys, so the node sends one to each job that lacks the records.
-    private Answer result(LocalJob job, Map<Origin, Long> after, JobKeys current) {
-        Answer answer = job.result(cursor -> current.contains(cursor, after));
+    private Answer result(LocalJob job, Map<Origin, Long> after, Set<Long> awaited, JobKeys current) {
+        Answer answer = job.result(cursor -> current.contains(cursor, after), awaited);
         boolean isFinal = ConsumerMessages.resultState(answer.state()).isFinal();
         if (!isFinal && job.isWatching() && current.has(after)) {
             watchers.renewCursorsOfJobs(job.entry().prefixes());
@@ -113,7 +114,7 @@ record JobKind(
 
     @Override
     public byte[] encodeListing(Set<String> hosts, List<Long> removals) {
-        return JobCodec.encode(new JobCodec.Inquiry(hosts, Optional.empty(), removals));
+        return JobCodec.encode(new JobCodec.Inquiry(hosts, Optional.empty(), Set.of(), removals));
     }
 
     @Override

@@ -132,9 +132,12 @@ public final class JobsFeature implements NodeFeature {
 
     /// A wait must include the write that has just been acknowledged, which the watchers can still lack.
     public Awaited<JobEntry> awaited(
-            List<String> written, Predicate<JobEntry> isAffected, Predicate<JobEntry> hasDetails) {
+            List<String> written,
+            Optional<String> prefix,
+            Predicate<JobEntry> isAffected,
+            Predicate<JobEntry> hasDetails) {
         JobKeys newest = new JobKeys(new ShownKeys(parts.keys().map().snapshot(), StagedKeys.NONE), clusterName);
-        return new AwaitedKeys(written, isAffected, hasDetails, newest, searches, parts.node()::tryPost);
+        return new AwaitedKeys(written, prefix, isAffected, hasDetails, newest, searches, parts.node()::tryPost);
     }
 
     @Override

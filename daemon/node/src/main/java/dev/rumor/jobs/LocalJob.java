@@ -15,11 +15,13 @@ import dev.rumor.wire.entries.SavedProcess;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.JobCodec.Answer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,12 +40,14 @@ final class LocalJob {
 
     /// @param entry as this connection describes the job
     /// @param address see [dev.rumor.api.Principal#remoteHost]
+    /// @param refused the hashes of [JobReport.Flags#refused]
     /// @param isWatching see [JobConnection#watching]
     record Report(
             JobEntry entry,
             ClientProcess process,
             String address,
             JobReport.Result result,
+            Set<Long> refused,
             JobReport.Activity activity,
             String problem,
             boolean isWatching,
@@ -274,8 +278,9 @@ final class LocalJob {
     }
 
     /// @param contains whether a cursor contains the awaited change
-    Answer result(Predicate<String> contains) {
-        Answer answer = resultOfReports(contains);
+    /// @param awaited the hashes of its keys; empty if they are unknown
+    Answer result(Predicate<String> contains, Set<Long> awaited) {
+        Answer answer = resultOfReports(contains, awaited);
         Stream<ProcessState> behind = Stream.concat(
                 processes.missing(),
                 reports()
@@ -298,7 +303,7 @@ final class LocalJob {
                 .orElse("");
     }
 
-    private Answer resultOfReports(Predicate<String> contains) {
+    private Answer resultOfReports(Predicate<String> contains, Set<Long> awaited) {
         if (hasEnded()) {
             return result(ConsumerResult.State.WAITING, "ending");
         } else if (!isConnected()) {
@@ -306,7 +311,9 @@ final class LocalJob {
         }
         Answer worst = resultOfDisconnected(contains);
         for (Report each : reports().toList()) {
-            String failure = printable(each.result().failure());
+            boolean refusesOthers =
+                    !each.refused().isEmpty() && !awaited.isEmpty() && Collections.disjoint(each.refused(), awaited);
+            String failure = refusesOthers ? "" : printable(each.result().failure());
             if (!contains.test(each.result().cursor())) {
                 Answer plain = failure.isEmpty()
                         ? result(ConsumerResult.State.WAITING, "has not applied the change yet" + label(each))
@@ -316,7 +323,9 @@ final class LocalJob {
                         .orElse(plain);
             } else if (!failure.isEmpty()) {
                 return result(ConsumerResult.State.FAILED, "failed: " + failure);
-            } else if (!each.problem().isEmpty() && !each.result().omitsInstances()) {
+            } else if (!refusesOthers
+                    && !each.problem().isEmpty()
+                    && !each.result().omitsInstances()) {
                 // The job has applied the keys, but its files have changed since.
                 worst = result(ConsumerResult.State.FAILING, "failing: " + printable(each.problem()));
             }

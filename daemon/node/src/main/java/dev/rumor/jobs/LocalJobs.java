@@ -420,7 +420,9 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                     return;
                 } else if (progress == null && newest.isWatch() && sender.lease() != Lease.NONE) {
                     progress = newProgress.get();
-                } else if (progress != null && newest.result().failure().isEmpty()) {
+                } else if (progress != null
+                        && (newest.result().failure().isEmpty()
+                                || !newest.flags().refused().isEmpty())) {
                     progress.accepted(newest.result().cursor());
                 }
                 // Only a consumer can be a cache.
@@ -523,6 +525,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                             process,
                             address,
                             current.result(),
+                            JobDescriptions.hashes(current.flags().refused()),
                             current.activity(),
                             problem,
                             isWatching,

@@ -27,21 +27,24 @@ final class EmbeddedKeySource implements ValueWatch.KeySource {
     private final EmbeddedSession session;
     private final String prefix;
     private final String name;
+    private final List<String> declared;
     private final ClientProcess process;
     private volatile Link link;
     private Iterator<KeyEvent> events = Collections.emptyIterator();
     private volatile boolean hasEnded;
 
-    EmbeddedKeySource(EmbeddedSession session, String prefix, String name, ClientProcess process) {
+    EmbeddedKeySource(
+            EmbeddedSession session, String prefix, String name, List<String> declared, ClientProcess process) {
         this.session = session;
         this.prefix = prefix;
         this.name = name;
+        this.declared = declared;
         this.process = process;
         this.link = open(false);
     }
 
     private Link open(boolean resumes) {
-        NamedWatch watch = Rumor.await(session.jobs().watch(name, prefix, process, resumes));
+        NamedWatch watch = Rumor.await(session.jobs().watch(name, prefix, declared, process, resumes));
         StreamLease lease = new StreamLease();
         lease.keepRenewing(millis -> {
             watch.signal();
@@ -82,8 +85,8 @@ final class EmbeddedKeySource implements ValueWatch.KeySource {
     }
 
     @Override
-    public void acknowledge(String cursor, String refusal) {
-        link.watch.acknowledge(cursor, refusal);
+    public void acknowledge(String cursor, String refusal, List<String> refusedKeys) {
+        link.watch.acknowledge(cursor, refusal, refusedKeys);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.consumers.ValueWatch;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,7 +59,7 @@ final class EmbeddedPrograms {
         WatchedValues watch = ValueWatch.start(
                 prefix,
                 name,
-                _ -> new EmbeddedKeySource(session, prefix, name, process),
+                _ -> new EmbeddedKeySource(session, prefix, name, List.of(), process),
                 () -> end(process),
                 onChange,
                 START_TIME);

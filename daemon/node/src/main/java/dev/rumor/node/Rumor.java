@@ -296,6 +296,14 @@ public final class Rumor implements AutoCloseable {
                 session.broadcastHandled(requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), within)));
     }
 
+    /// See [dev.rumor.client.RumorClient#purge].
+    public CompletableFuture<Handling> purge(String cache, List<String> keys, Duration within) {
+        return throwIfInvalid(limit(
+                requireNonNull(within, "within"),
+                session.consumers()
+                        .purge(requireNonNull(cache, "cache"), List.copyOf(requireNonNull(keys, "keys")), within)));
+    }
+
     /// See [dev.rumor.client.RumorClient#handling].
     public CompletableFuture<Handling> handling(RecordId id) {
         return forApplication(session.consumers().handling(requireNonNull(id, "id")));

@@ -29,6 +29,7 @@ import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.internal.Contents;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.TrustedOrigins;
+import dev.rumor.client.wire.CachePurges;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.records.Subscriptions;
@@ -42,6 +43,7 @@ import dev.rumor.wire.questions.ConsumerCodec.Subject;
 import dev.rumor.wire.records.RecordCodec;
 import dev.rumor.wire.records.StoredRecord;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -206,15 +208,34 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     }
 
     CompletableFuture<Handling> broadcast(List<NewRecord> batch, Duration within) {
+        return session.start(answer -> broadcast(batch, within, false, answer));
+    }
+
+    @Override
+    public CompletableFuture<Handling> purge(String cache, List<String> keys, Duration within) {
         return session.start(answer -> {
-            Run.Draft draft = session.records.draft(batch);
-            long deadline = deadline(within);
-            List<Part> parts = byTopic(batch);
-            parts.forEach(_ -> session.parts.consumers().admit(answer, true));
-            whenConsumersAreKnown(answer, () -> {
-                Callback<Acknowledgement> stored = answer.then(result -> awaitAll(result, parts, deadline, answer));
-                answer.onCancel(session.parts.handler().broadcastToConsumers(draft, stored)::cancel);
-            });
+            String topic = Checks.parse(() -> CachePurges.topic(cache));
+            Checks.allow(rights().denial(Rights.Action.WRITE, topic));
+            List<NewRecord> batch = Checks.parse(() -> CachePurges.limit(keys)).stream()
+                    .map(key -> new NewRecord(topic, key.getBytes(StandardCharsets.UTF_8)))
+                    .toList();
+            broadcast(
+                    session.records.fits(batch) ? batch : List.of(new NewRecord(topic, new byte[0])),
+                    within,
+                    true,
+                    answer);
+        });
+    }
+
+    private void broadcast(List<NewRecord> batch, Duration within, boolean isPurge, Answer<Handling> answer) {
+        Run.Draft draft = session.records.draft(batch);
+        long deadline = deadline(within);
+        List<Part> parts = byTopic(batch);
+        parts.forEach(_ -> session.parts.consumers().admit(answer, true));
+        whenConsumersAreKnown(answer, () -> {
+            Callback<Acknowledgement> stored =
+                    answer.then(result -> awaitAll(result, parts, isPurge, deadline, answer));
+            answer.onCancel(session.parts.handler().broadcastToConsumers(draft, stored)::cancel);
         });
     }
 
@@ -240,15 +261,20 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         return parts;
     }
 
-    private void awaitAll(Acknowledgement stored, List<Part> parts, long deadline, Answer<Handling> answer) {
+    private void awaitAll(
+            Acknowledgement stored, List<Part> parts, boolean isPurge, long deadline, Answer<Handling> answer) {
         SortedMap<String, List<ConsumerResult>> results = new TreeMap<>();
         List<Runnable> stops = new ArrayList<>();
         answer.onCancel(() -> stops.forEach(Runnable::run));
         for (Part part : parts) {
             Subject subject = part.subject(stored.first(), stored.count() == 1 && rights().mayRead(part.topic()));
-            stops.add(cluster().await(new AwaitedRecord(subject, Long.MAX_VALUE), deadline, ofTopic -> {
+            stops.add(cluster().await(new AwaitedRecord(subject, Long.MAX_VALUE, isPurge), deadline, ofTopic -> {
                 results.put(part.topic(), ofTopic);
-                if (results.size() == parts.size()) {
+                if (isPurge && ofTopic.stream().anyMatch(ConsumerResult::isCutShort)) {
+                    answer.failed(new NodeException(
+                            ErrorCode.OUTCOME_UNKNOWN,
+                            "the daemon has stopped before the purge was confirmed; repeat it"));
+                } else if (results.size() == parts.size()) {
                     endWait(stored.first(), BatchResults.combine(results), answer);
                 }
             }));
@@ -271,7 +297,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
                 sent.topic(),
                 sent.checksum(),
                 isVerified && rights().mayRead(sent.topic()));
-        AwaitedRecord record = new AwaitedRecord(subject, millis);
+        AwaitedRecord record = new AwaitedRecord(subject, millis, false);
         answer.onCancel(
                 deadline.isPresent()
                         ? cluster().await(record, deadline.getAsLong(), results -> endWait(id, results, answer))

@@ -61,14 +61,16 @@ record JobRequests(ClientSession session) implements Jobs {
     }
 
     @Override
-    public CompletableFuture<NamedWatch> watch(String name, String prefix, ClientProcess process, boolean resumes) {
+    public CompletableFuture<NamedWatch> watch(
+            String name, String prefix, List<String> declared, ClientProcess process, boolean resumes) {
         return session.start(answer -> {
             Checks.parse(() -> ConsumerOptions.checkName(name, "a watch"));
             rights().watchDenial(prefix).ifPresent(_ -> session.parts.processRefused(process.id()));
             PermittedKeys.check(List.of(prefix), rights());
             answer.after(
                     session.ready(),
-                    _ -> answer.run(_ -> new WatchProcess(session, name, prefix, process).open(resumes, answer)));
+                    _ -> answer.run(
+                            _ -> new WatchProcess(session, name, prefix, declared, process).open(resumes, answer)));
         });
     }
 
@@ -136,10 +138,12 @@ record JobRequests(ClientSession session) implements Jobs {
         NavigableSet<String> sorted = new TreeSet<>(keys);
         Predicate<JobEntry> isAffected = job -> prefix.filter(job::usesKeysIn).isPresent()
                 || job.prefixes().stream().anyMatch(each -> hasKeyIn(sorted, each));
-        List<String> written = Stream.concat(sorted.stream(), prefix.stream()).toList();
         return feature()
                 .cluster()
-                .await(feature().awaited(written, isAffected, this::maySeeDetails), deadline, counted);
+                .await(
+                        feature().awaited(List.copyOf(sorted), prefix, isAffected, this::maySeeDetails),
+                        deadline,
+                        counted);
     }
 
     private static boolean hasKeyIn(NavigableSet<String> keys, String prefix) {

@@ -8,7 +8,6 @@ import dev.rumor.api.NamedWatch;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.api.WatcherState;
-import dev.rumor.client.KeyScope;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.JobReport;
 import dev.rumor.wire.records.CursorCodec;
@@ -33,18 +32,20 @@ final class WatchProcess implements NamedWatch {
     private final JobConnection job;
     private final WatcherState state;
 
+    private JobReport.Flags flags;
     private JobReport.Result result = JobReport.Result.NONE;
     private volatile @Nullable Batches<KeyBatch> batches;
     private boolean isClosed;
 
     /// The gate opens first, so that the process receives no staged value without it.
-    WatchProcess(ClientSession session, String name, String prefix, ClientProcess process) {
+    WatchProcess(ClientSession session, String name, String prefix, List<String> declared, ClientProcess process) {
         this.session = session;
         this.watch = new JobWatch(name, List.of(prefix), true);
         this.prefix = prefix;
         this.cluster = session.parts.subscriptions().cursorCodec().cluster();
         this.process = process;
-        CompletableFuture<WatcherGate> opened = session.openGate(watch, KeyScope.all(watch.prefixes()));
+        this.flags = new JobReport.Flags(declared, List.of());
+        CompletableFuture<WatcherGate> opened = session.openGate(watch, flags.scope(prefix));
         if (opened.isCompletedExceptionally()) {
             throw NodeException.of(opened.exceptionNow());
         }
@@ -87,15 +88,16 @@ final class WatchProcess implements NamedWatch {
     }
 
     @Override
-    public synchronized void acknowledge(String cursor, String refusal) {
+    public synchronized void acknowledge(String cursor, String refusal, List<String> refusedKeys) {
         Checks.parse(() -> new CursorCodec(cluster).decode(cursor));
         if (isClosed) {
             return;
         } else if (refusal.isEmpty()) {
             gate.succeeded(cursor);
         } else {
-            gate.failed(cursor, refusal, "");
+            gate.refused(cursor, refusal, refusedKeys);
         }
+        flags = new JobReport.Flags(flags.declared(), refusedKeys);
         result = JobReport.Result.of(cursor, refusal);
         signal();
     }
@@ -105,7 +107,7 @@ final class WatchProcess implements NamedWatch {
         if (!isClosed) {
             gate.processAlive();
             state.report(result.failure());
-            job.report(JobReport.ofWatch(prefix, result), process, "");
+            job.report(JobReport.ofWatch(prefix, result, flags), process, "");
         }
     }
 

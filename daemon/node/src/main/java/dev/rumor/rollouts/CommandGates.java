@@ -340,31 +340,48 @@ public final class CommandGates {
 
         @Override
         public void succeeded(String cursor) {
-            change(() -> {
-                applied = marks(cursor);
-                shown.forEach((mark, values) -> scope.filter(any -> applied.contains(mark))
-                        .ifPresent(result -> noteResult(result, mark, values)));
-                reported = hash(cursor);
-                hasFailed = false;
-                // The stable values return within moments, and the operator has not seen the output yet.
-                lastFailure = lastFailure.filter(Failure::isInRollout);
-            });
+            change(() -> accept(cursor));
+        }
+
+        private void accept(String cursor) {
+            applied = marks(cursor);
+            shown.forEach((mark, values) ->
+                    scope.filter(any -> applied.contains(mark)).ifPresent(result -> noteResult(result, mark, values)));
+            reported = hash(cursor);
+            hasFailed = false;
+            // The stable values return within moments, and the operator has not seen the output yet.
+            lastFailure = lastFailure.filter(Failure::isInRollout);
         }
 
         @Override
         public void failed(String cursor, String reason, String output) {
-            change(() -> {
-                Set<Long> marks = position(cursor).map(StagedValues::marksIn).orElse(Set.of());
-                String text = scope.isPresent() ? ShortText.first(reason, MAX_JOB_REASON_CHARACTERS) : shorten(reason);
-                marks.stream().filter(shown::containsKey).forEach(mark -> failures.putIfAbsent(mark, text));
+            change(() -> fail(position(cursor).map(StagedValues::marksIn).orElse(Set.of()), reason, output));
+        }
 
-                hasFailed = true;
-                String lines = ShortText.last(output, MAX_OUTPUT_CHARACTERS);
-                List<String> keys = marks.stream()
-                        .flatMap(mark -> shown.getOrDefault(mark, Map.of()).keySet().stream())
-                        .toList();
-                lastFailure = Optional.of(new Failure(text, lines, !marks.isEmpty(), keys, nanos.getAsLong()));
+        @Override
+        public void refused(String cursor, String reason, List<String> keys) {
+            if (keys.isEmpty()) {
+                failed(cursor, reason, "");
+                return;
+            }
+            change(() -> {
+                accept(cursor);
+                Set<Long> marks = new HashSet<>(applied);
+                marks.removeIf(mark -> keys.stream().noneMatch(shown.getOrDefault(mark, Map.of())::containsKey));
+                fail(marks, reason, "");
             });
+        }
+
+        private void fail(Set<Long> marks, String reason, String output) {
+            String text = scope.isPresent() ? ShortText.first(reason, MAX_JOB_REASON_CHARACTERS) : shorten(reason);
+            marks.stream().filter(shown::containsKey).forEach(mark -> failures.putIfAbsent(mark, text));
+
+            hasFailed = true;
+            String lines = ShortText.last(output, MAX_OUTPUT_CHARACTERS);
+            List<String> keys = marks.stream()
+                    .flatMap(mark -> shown.getOrDefault(mark, Map.of()).keySet().stream())
+                    .toList();
+            lastFailure = Optional.of(new Failure(text, lines, !marks.isEmpty(), keys, nanos.getAsLong()));
         }
 
         @Override

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,7 +67,15 @@ class LocalJobsTest {
 
     private static JobReport idle(String file, String directory, List<String> prefixes, Result result) {
         return new JobReport(
-                false, file, directory, prefixes, List.of(), result, Optional.empty(), JobReport.Activity.IDLE);
+                false,
+                file,
+                directory,
+                prefixes,
+                List.of(),
+                result,
+                Optional.empty(),
+                JobReport.Activity.IDLE,
+                JobReport.Flags.NONE);
     }
 
     private static JobReport report(String name, Result result) {
@@ -172,11 +181,13 @@ class LocalJobsTest {
     void editedFilesAreNotHandledButAnOmittedInstanceIs() {
         JobConnection connection = run("web", PROXY);
         connection.report(report("web", APPLIED), PROCESS, "another program has changed a file");
-        assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("failing");
+        assertThat(jobs.map(job -> job.result(_ -> true, Set.of()).state()).values())
+                .containsExactly("failing");
 
         connection.report(
                 report("web", new Result("cursor", "", Optional.empty(), false, true)), PROCESS, "left out n7");
-        assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("handled");
+        assertThat(jobs.map(job -> job.result(_ -> true, Set.of()).state()).values())
+                .containsExactly("handled");
     }
 
     @Test
@@ -224,7 +235,7 @@ class LocalJobsTest {
 
     @Test
     void theStoredFormOfAWatchHasADashForItsFile() throws Exception {
-        connect("flags", PROXY, JobReport.ofWatch("web/", Result.NONE));
+        connect("flags", PROXY, JobReport.ofWatch("web/", Result.NONE, JobReport.Flags.NONE));
         JobEntry entry = jobs.entries().get(LocalJobs.name(JobDescriptions.id("flags", "-[web/]")));
 
         assertThat(entry.isWatch()).isTrue();
@@ -267,7 +278,8 @@ class LocalJobsTest {
     }
 
     private List<String> results() {
-        return List.copyOf(jobs.map(job -> job.result("cursor"::equals).state()).values());
+        return List.copyOf(
+                jobs.map(job -> job.result("cursor"::equals, Set.of()).state()).values());
     }
 
     @Test
@@ -343,7 +355,7 @@ class LocalJobsTest {
 
     private JobConnection watch(ClientProcess process, String cursor) {
         JobConnection connection = jobs.connect("shop", "", () -> PROXY);
-        connection.report(JobReport.ofWatch("web/", Result.of(cursor, "")), process, "");
+        connection.report(JobReport.ofWatch("web/", Result.of(cursor, ""), JobReport.Flags.NONE), process, "");
         return connection;
     }
 
@@ -373,7 +385,7 @@ class LocalJobsTest {
         watch(ClientProcess.create("", true), "cursor");
         jobs.connect("shop", "", () -> PROXY)
                 .report(
-                        JobReport.ofWatch("web/limits/", Result.of("cursor", "no")),
+                        JobReport.ofWatch("web/limits/", Result.of("cursor", "no"), JobReport.Flags.NONE),
                         ClientProcess.create("", true),
                         "");
         assertThat(results()).containsExactlyInAnyOrder("handled", "failed");

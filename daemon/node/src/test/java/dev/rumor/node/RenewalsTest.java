@@ -129,11 +129,13 @@ class RenewalsTest {
     void aWatchGetsALeaseOnlyWithTheNewestValues() throws IOException {
         Rumor node = nodes.start("n1");
         ClientProcess process = process(true, Lease.SHOWN);
-        NamedWatch watch =
-                session(node).jobs().watch("shop", "flags/", process, false).join();
+        NamedWatch watch = session(node)
+                .jobs()
+                .watch("shop", "flags/", List.of(), process, false)
+                .join();
         BlockingQueue<String> cursors = new LinkedBlockingQueue<>();
         follow(watch, cursors);
-        watch.acknowledge(take(cursors), "");
+        watch.acknowledge(take(cursors), "", List.of());
         awaitLease(node, process);
 
         node.set("other", new byte[1]).join();
@@ -141,9 +143,9 @@ class RenewalsTest {
 
         node.set("flags/checkout", new byte[1]).join();
         String cursor = take(cursors);
-        watch.acknowledge(cursor, "no such value");
+        watch.acknowledge(cursor, "no such value", List.of());
         assertThat(renew(node, process).untilMillis()).isEmpty();
-        watch.acknowledge(cursor, "");
+        watch.acknowledge(cursor, "", List.of());
         awaitLease(node, process);
     }
 

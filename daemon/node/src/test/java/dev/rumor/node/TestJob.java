@@ -133,7 +133,8 @@ public final class TestJob implements AutoCloseable {
                 List.of(),
                 result,
                 pacing,
-                JobReport.Activity.IDLE);
+                JobReport.Activity.IDLE,
+                JobReport.Flags.NONE);
     }
 
     @Override

@@ -268,7 +268,8 @@ class RestartRequestsTest {
                 List.of(),
                 JobReport.Result.NONE,
                 Optional.of(pacing()),
-                JobReport.Activity.IDLE);
+                JobReport.Activity.IDLE,
+                JobReport.Flags.NONE);
         jobsWith(n1, "admin").connect("job").orElseThrow().report(report, ClientProcess.create("", false), "");
         try (RumorClient client = TestJob.connect(n1)) {
             return client.doctor().findings().stream().map(Finding::message).toList();

@@ -6,12 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NewRecord;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.json.JsonStreams;
-import dev.rumor.client.text.Utf8;
 import dev.rumor.http.HttpError;
-import java.io.ByteArrayInputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -21,18 +16,13 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.TokenStreamLocation;
-import tools.jackson.core.json.JsonFactory;
 
 /// Reads the body of `POST /v1/broadcasts`.
 @NullMarked
 final class BatchJson {
 
-    private static final JsonFactory JSON = JsonStreams.builder().build();
     private static final List<String> FIELDS = List.of("topic", "payload", "payload_base64");
     private static final int MAX_QUOTED_LENGTH = 40;
 
@@ -46,19 +36,7 @@ final class BatchJson {
 
     /// @throws HttpError if the body is invalid, or has too many records
     static List<NewRecord> parse(byte[] body) {
-        int start = Utf8.markLength(body);
-        // Jackson's own decoder accepts some invalid UTF-8, which would change a payload.
-        Reader text = new InputStreamReader(new ByteArrayInputStream(body, start, body.length), UTF_8.newDecoder());
-        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
-            return new BatchJson(json).readAll();
-        } catch (JacksonException invalid) {
-            if (invalid.getCause() instanceof CharacterCodingException) {
-                throw HttpError.invalid("the body is not valid UTF-8; send binary data in 'payload_base64'");
-            }
-            TokenStreamLocation at = invalid.getLocation();
-            throw HttpError.invalid("the body is not valid JSON"
-                    + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()));
-        }
+        return JsonBody.parse(body, "; send binary data in 'payload_base64'", json -> new BatchJson(json).readAll());
     }
 
     private List<NewRecord> readAll() {

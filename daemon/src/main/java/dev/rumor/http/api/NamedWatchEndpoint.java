@@ -8,6 +8,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Outcome;
+import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.JsonObject;
@@ -39,10 +40,14 @@ final class NamedWatchEndpoint {
         }
     }
 
+    private record OpenWatch(NamedWatch watch, String prefix, List<String> declared) {}
+
+    private static final int MAX_BODY_BYTES = 256 << 10;
+
     private final Sessions sessions;
     private final ProcessEndpoint processes;
     private final boolean isReadOnly;
-    private final Map<WatchKey, NamedWatch> open = new HashMap<>();
+    private final Map<WatchKey, OpenWatch> open = new HashMap<>();
 
     NamedWatchEndpoint(Sessions sessions, ProcessEndpoint processes, boolean isReadOnly) {
         this.sessions = sessions;
@@ -52,7 +57,8 @@ final class NamedWatchEndpoint {
 
     List<Route> routes() {
         return List.of(
-                Route.write("POST", "/v1/watches/*/keys", 0, this::watch, "prefix", "process", "pid", "time"),
+                Route.write(
+                        "POST", "/v1/watches/*/keys", MAX_BODY_BYTES, this::watch, "prefix", "process", "pid", "time"),
                 Route.write(
                         "POST",
                         "/v1/watches/*/ack",
@@ -61,6 +67,7 @@ final class NamedWatchEndpoint {
                         "process",
                         "time",
                         "outcome",
+                        "key",
                         "reason"));
     }
 
@@ -74,16 +81,21 @@ final class NamedWatchEndpoint {
         ProcessQuery query = ProcessQuery.ofStream(request, true);
         WatchKey key = key(request, query.process().id());
         String prefix = request.parameter("prefix").orElse("");
+        List<String> declared = request.body().length == 0
+                ? List.of()
+                : JsonBody.keys(request.body(), JobReport.MAX_ITEMS).stream()
+                        .map(prefix::concat)
+                        .toList();
         processes.checkUnshared(key.subject(), query);
         return new ApiResponse.WithStreamPlace(() -> ApiResponse.after(
-                sessions.of(request).jobs().watch(key.name(), prefix, query.process(), query.resumes()),
-                watch -> stream(request, key, query, watch)));
+                sessions.of(request).jobs().watch(key.name(), prefix, declared, query.process(), query.resumes()),
+                watch -> stream(request, key, query, new OpenWatch(watch, prefix, declared))));
     }
 
     /// The last result of an earlier stream of the process would delay each wait, so that stream ends.
-    private ApiResponse stream(ApiRequest request, WatchKey key, ProcessQuery query, NamedWatch watch) {
-        Optional.ofNullable(open.put(key, watch)).ifPresent(NamedWatch::close);
-        var lines = new BatchStream<>(watch, sessions, () -> open.remove(key, watch), new WatchLines());
+    private ApiResponse stream(ApiRequest request, WatchKey key, ProcessQuery query, OpenWatch opened) {
+        Optional.ofNullable(open.put(key, opened)).map(OpenWatch::watch).ifPresent(NamedWatch::close);
+        var lines = new BatchStream<>(opened.watch(), sessions, () -> open.remove(key, opened), new WatchLines());
         return new ApiResponse.Streamed(
                 ApiResponse.JSON_LINES,
                 processes.add(request, key.subject(), query, lines),
@@ -99,16 +111,23 @@ final class NamedWatchEndpoint {
             throw HttpError.invalid("outcome=failed needs the field 'ack' of the refused values in the body");
         }
         Runnable renewal = processes.prepareRenewal(request, key.subject());
-        NamedWatch watch = open.get(key);
-        if (watch == null) {
+        OpenWatch opened = open.get(key);
+        if (opened == null) {
             throw new HttpError(
                     ErrorCode.NOT_KNOWN,
                     "the node " + sessions.of(request).localHost().name() + " has no stream of this process for "
                             + key.subject() + "; connect again");
         } else if (cursor.isEmpty()) {
-            watch.signal();
+            opened.watch().signal();
         } else {
-            watch.acknowledge(cursor, refusal);
+            List<String> refused = request.queryParameters().getOrDefault("key", List.of()).stream()
+                    .map(opened.prefix()::concat)
+                    .toList();
+            if (!opened.declared().containsAll(refused) || refusal.isEmpty() && !refused.isEmpty()) {
+                throw HttpError.invalid(
+                        "the parameter 'key' needs outcome=failed, and a name that the watch has declared");
+            }
+            opened.watch().acknowledge(cursor, refusal, refused);
         }
         renewal.run();
         return ApiResponse.json(new JsonObject());

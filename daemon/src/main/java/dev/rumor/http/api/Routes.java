@@ -105,6 +105,7 @@ public final class Routes {
                 new ConsumerEndpoint(sessions, processes, readers, options.isReadOnly()).routes());
         List<Route> watches =
                 processes.reportingRefusals(new NamedWatchEndpoint(sessions, processes, options.isReadOnly()).routes());
+        List<Route> caches = new CacheEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> cursors = CursorRoutes.of(records, keyList, keys);
         List<Route> others = List.of(
                 Route.write(
@@ -136,7 +137,7 @@ public final class Routes {
                 options.hasOpenMetrics()
                         ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
                         : Route.probe("/metrics", metrics::scrapeIfAllowed));
-        return Stream.of(others, history, usage, schemas, consumers, watches, processes.routes(), cursors)
+        return Stream.of(others, history, usage, schemas, consumers, watches, processes.routes(), caches, cursors)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -738,6 +738,66 @@ paths:
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
 
+  /v1/caches/{name}/purge:
+    post:
+      operationId: purgeCache
+      tags: [consumers]
+      summary: Remove keys from a cache in all processes.
+      description: |
+        Broadcasts one record for each key, and waits for the temporary consumers of the topic `cache.NAME`, but not for
+        absent hosts. The client needs the right `write` for this topic. Keys that are too large for the log clear the
+        cache. You can safely repeat the request.
+      parameters:
+        - { $ref: "#/components/parameters/cache" }
+        - { $ref: "#/components/parameters/purgeWithin" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { type: array, minItems: 1, maxItems: 4096, items: { type: string, minLength: 1 } }
+      responses:
+        "201":
+          description: No process can serve the old values.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BroadcastResult" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: The purge is stored, but not confirmed.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BroadcastResult" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/caches/{name}/clear:
+    post:
+      operationId: clearCache
+      tags: [consumers]
+      summary: Remove all keys from a cache in all processes.
+      description: Like a purge, with one empty record.
+      parameters:
+        - { $ref: "#/components/parameters/cache" }
+        - { $ref: "#/components/parameters/purgeWithin" }
+      responses:
+        "201":
+          description: No process can serve the old values.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BroadcastResult" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "424":
+          description: The purge is stored, but not confirmed.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BroadcastResult" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/consumers:
     get:
       operationId: consumers
@@ -1026,6 +1086,13 @@ paths:
           schema: { $ref: "#/components/schemas/Process" }
         - { $ref: "#/components/parameters/time" }
         - { $ref: "#/components/parameters/pid" }
+      requestBody:
+        description: |
+          The names of the flags that the program uses, without the prefix. A wait for another key of the prefix then
+          fails, unless another program uses it.
+        content:
+          application/json:
+            schema: { type: array, minItems: 1, maxItems: 256, items: { type: string, minLength: 1 } }
       responses:
         "200":
           description: An endless response. The schema describes each line that is not empty.
@@ -1062,6 +1129,10 @@ paths:
           in: query
           description: With `failed`, the program keeps its earlier values, and waits and deployments fail.
           schema: { enum: [handled, failed], default: handled }
+        - name: key
+          in: query
+          description: With `failed`, the declared names whose values are invalid. The program has accepted all others.
+          schema: { type: array, items: { type: string } }
         - name: reason
           in: query
           description: Explains the outcome `failed`. The node keeps 200 characters.
@@ -2160,6 +2231,17 @@ components:
       type: mutualTLS
       description: A client certificate, if the node uses `--tls-ca`.
   parameters:
+    cache:
+      name: name
+      in: path
+      required: true
+      description: The name of the cache.
+      schema: { type: string, pattern: "^[A-Za-z0-9._-]{1,64}$" }
+    purgeWithin:
+      name: within
+      in: query
+      description: The time limit of the purge, from 1ms to 24h.
+      schema: { type: string, default: 10s }
     service:
       name: name
       in: path

@@ -31,8 +31,11 @@ final class HttpConsumer implements AutoCloseable {
     }
 
     HttpConsumer(HttpTestClient http, Rumor node, String path) throws IOException, InterruptedException {
-        response = client.send(
-                http.request(node, path).POST(BodyPublishers.noBody()).build(), BodyHandlers.ofInputStream());
+        this(http.request(node, path).POST(BodyPublishers.noBody()).build());
+    }
+
+    HttpConsumer(HttpRequest request) throws IOException, InterruptedException {
+        response = client.send(request, BodyHandlers.ofInputStream());
         lines = new BufferedReader(new InputStreamReader(response.body(), UTF_8));
         assertThat(response.statusCode()).isEqualTo(200);
     }

@@ -8,14 +8,17 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.RumorClient;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,6 +127,74 @@ class HttpWatchesIT {
         assertThat(node.doctor().findings())
                 .filteredOn(each -> each.message().equals("the watcher of flags/* (shop): not a flag"))
                 .hasSize(1);
+    }
+
+    private HttpConsumer openFlags(String names) throws Exception {
+        streams.add(new HttpConsumer(http.request(node, KEYS + "&time=0")
+                .POST(BodyPublishers.ofString(names))
+                .build()));
+        HttpConsumer flags = streams.getLast();
+        JsonNode line = flags.next();
+        while (!line.has("ack")) {
+            line = flags.next();
+        }
+        assertThat(http.send(
+                                node,
+                                "POST",
+                                ACK + flags.process(),
+                                line.get("ack").asString())
+                        .statusCode())
+                .isEqualTo(200);
+        return flags;
+    }
+
+    @Test
+    void aRefusedFlagFailsOnlyItsOwnWaitsAndKeepsTheLease() throws Exception {
+        HttpConsumer flags = openFlags("[\"checkout\",\"checkout-limit\"]");
+        String refusal = "&outcome=failed&reason=no+number&key=checkout-limit";
+        RecordId bad = node.set("flags/checkout-limit", "many".getBytes(UTF_8)).join();
+        answer(flags, "many", refusal);
+        RecordId good = set("off");
+        answer(flags, "off", refusal);
+
+        assertThat(results(good, LONG)).containsExactly("handled");
+        assertThat(results(bad, LONG)).containsExactly("failed: no number");
+        try (RumorClient client = RumorClient.connect(node.address(), LONG)) {
+            assertThat(Handling.areHandled(client.awaitJobsOfPrefix("flags/", LONG)))
+                    .isFalse();
+            List<String> many = IntStream.range(0, 5_000)
+                    .mapToObj(k -> k == 0 ? "flags/checkout" : "flags/" + k)
+                    .toList();
+            assertThat(client.awaitJobs(many, LONG))
+                    .extracting(ConsumerResult::description)
+                    .containsExactly("failed: no number");
+        }
+        flags.awaitAnswer("current_until", () -> 0);
+    }
+
+    @Test
+    void aKeyThatNoProcessHasDeclaredIsNotHandled() throws Exception {
+        HttpConsumer first = openFlags("[\"checkout\"]");
+        RecordId typo = node.set("flags/checkoutt", "off".getBytes(UTF_8)).join();
+        answer(first, "off", "");
+        assertThat(results(typo, LONG)).containsExactly("failed: no program has declared the flag 'flags/checkoutt'");
+
+        openFlags("[\"checkoutt\"]");
+        await().untilAsserted(() -> assertThat(results(typo, LONG)).containsExactly("handled"));
+    }
+
+    @Test
+    void onlyADeclaredFlagCanBeRefused() throws Exception {
+        HttpConsumer flags = openFlags("[\"checkout\"]");
+        set("off");
+        flags.next();
+
+        assertThat(http.send(node, "POST", ACK + flags.process() + "&outcome=failed&key=other", "x")
+                        .body())
+                .contains("a name that the watch has declared");
+        for (String names : List.of("[]", "[\"\"]", "[1]", "{}", "[\"a\"] []")) {
+            assertThat(http.send(node, "POST", KEYS, names).body()).contains("one JSON array of 1 to 256 strings");
+        }
     }
 
     @Test

@@ -64,6 +64,7 @@ class OpenApiIT {
         checkConsumers(node);
         checkTemporaryConsumer(node);
         checkWatchWithAName(node);
+        checkCaches(node);
         checkLeases(node);
         checkSenderThatIsCutOff(directory);
         checkJobs(node);
@@ -345,6 +346,16 @@ class OpenApiIT {
         assertThat(send(node, "DELETE", "/v1/processes/{id}", "/v1/processes/" + process, "")
                         .statusCode())
                 .isEqualTo(200);
+    }
+
+    private void checkCaches(Rumor node) throws Exception {
+        String path = "/v1/caches/{name}";
+        change(node, "POST", path + "/purge", "?within=2m", "[\"a\"]", 201);
+        change(node, "POST", path + "/purge", "", "[\"\"]", 400);
+        change(node, "POST", path + "/clear", "?within=2m", "", 201);
+        try (HttpConsumer _ = new HttpConsumer(http, node, "silent", "?temporary&topics=cache.*")) {
+            change(node, "POST", path + "/clear", "?within=100ms", "", 424);
+        }
     }
 
     private void checkWatchWithAName(Rumor node) throws Exception {

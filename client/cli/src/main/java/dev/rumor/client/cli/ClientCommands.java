@@ -17,6 +17,7 @@ public final class ClientCommands {
     public static Map<String, Supplier<Object>> of(Stdio stdio) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("broadcast", () -> new BroadcastCommand(stdio).spec());
+        commands.put("purge", () -> new PurgeCommand(stdio).spec());
         commands.put("read", () -> new ReadCommand(stdio).spec());
         commands.put("tail", () -> new TailCommand(stdio).spec());
         commands.put("consumers", () -> new ConsumersCommand(stdio).spec());

@@ -46,7 +46,8 @@ final class JobResults {
                 sources.signers(),
                 JobReport.Result.NONE,
                 job.pacing(),
-                JobReport.Activity.IDLE);
+                JobReport.Activity.IDLE,
+                JobReport.Flags.NONE);
     }
 
     synchronized void setActivity(JobReport.Activity current) {

@@ -31,7 +31,8 @@ class JobResultsTest {
                     List.of(),
                     JobReport.Result.NONE,
                     Optional.empty(),
-                    JobReport.Activity.IDLE),
+                    JobReport.Activity.IDLE,
+                    JobReport.Flags.NONE),
             report -> sent = report.result());
 
     private static KeyState state(String cursor, String... keys) {

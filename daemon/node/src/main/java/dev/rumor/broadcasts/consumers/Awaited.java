@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// The record or the change of keys for which a [HandlingWait] waits.
 public interface Awaited<T> {
@@ -31,6 +32,16 @@ public interface Awaited<T> {
     /// Whether the clocks say that the consumer is older than the record.
     default boolean follows(Known<T> consumer) {
         return true;
+    }
+
+    /// Whether the wait is a part of a web request. It then ends when only absent members could still answer.
+    default boolean isPurge() {
+        return false;
+    }
+
+    /// The function returns the reason for which the success of one of these programs does not count.
+    default Function<T, Optional<String>> objections(List<T> all) {
+        return _ -> Optional.empty();
     }
 
     /// Whether the client may see more than the state.

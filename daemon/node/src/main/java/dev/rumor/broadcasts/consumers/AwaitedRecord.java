@@ -10,16 +10,19 @@ import java.util.concurrent.CompletableFuture;
 
 /// A broadcast, or the records of a batch that have one topic. A member delays its answer until its consumers have
 /// acknowledged them, so one question is usually enough.
-public record AwaitedRecord(ConsumerCodec.Subject subject, long recordMillis) implements Awaited<ConsumerEntry> {
+public record AwaitedRecord(ConsumerCodec.Subject subject, long recordMillis, boolean isPurge)
+        implements Awaited<ConsumerEntry> {
 
     @Override
     public Question.Topic topic() {
         return Question.Topic.HANDLING;
     }
 
+    /// A durable consumer keeps no cache in a process, and can be stopped for days.
     @Override
     public boolean concerns(ConsumerEntry entry) {
-        return entry.topics().matches(subject.topic());
+        return entry.topics().matches(subject.topic())
+                && (!isPurge || entry.lifespan().isTemporary());
     }
 
     /// Too many hosts are left out, so that all members answer.

@@ -137,7 +137,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         boolean isTimeOver = hasAsked && remaining <= 0;
         knowsAll = knowsAll || isQuorumReached(isTimeOver);
         Set<String> hosts = hostsToAsk();
-        if (isTimeOver || knowsAll && isSettled() || asksOnce && hosts.isEmpty()) {
+        if (isTimeOver || knowsAll && isSettled() || (asksOnce || awaited.isPurge()) && hosts.isEmpty()) {
             end();
             return;
         }
@@ -212,9 +212,11 @@ final class HandlingWait<T extends ProgramEntry<T>> {
 
     /// The last step is a task of its own, because the node can be handling an event.
     private void endIfSettled() {
-        if (!isSettled()) {
+        if (awaited.isPurge() ? results.openHosts().stream().anyMatch(members::canAnswer) : !isSettled()) {
             return;
-        } else if (knowsAll || isQuorumReached(false)) {
+        } else if (knowsAll
+                || isQuorumReached(false)
+                || awaited.isPurge() && hostsToAsk().isEmpty()) {
             proceedAfter(0);
         } else if (quorum.hasDifferences() || hasLaggard) {
             proceedSoon();
@@ -264,6 +266,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
         List<ConsumerResult> report = new ArrayList<>(results.report(members));
         if (!knowsAll && (!asksOnce || Handling.areHandled(report))) {
+            report.removeIf(each -> each.host().isEmpty());
             report.addFirst(describeQuorum());
         }
         if (!unanswered.isEmpty() && Handling.areHandled(report)) {

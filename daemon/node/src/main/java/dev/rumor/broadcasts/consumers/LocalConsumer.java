@@ -483,7 +483,8 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     private void noteUnhandled(ConsumerAck ack, long records, long gaps) {
         Outcome.Kind kind = ack.outcome().kind();
         RecordId id = new RecordId(ack.records().first().origin(), ack.records().last());
-        if (gaps > 0) {
+        // A cache empties itself after a gap, and so loses nothing.
+        if (gaps > 0 && !process.isCache()) {
             context.notes()
                     .failed(
                             name,

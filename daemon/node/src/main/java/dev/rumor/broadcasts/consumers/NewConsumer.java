@@ -4,6 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
+import dev.rumor.client.consumers.ClientProcess.Lease;
 import dev.rumor.host.records.ReaderStart;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.entries.ConsumerEntry;
@@ -37,8 +38,9 @@ record NewConsumer(
     }
 
     /// Whether the program may have run before, so that it must not miss the records since then unnoticed.
+    /// A cache begins each connection empty.
     private boolean returns() {
-        return client.connection().resumes()
+        return client.connection().resumes() && client.process().lease() != Lease.ENFORCED
                 || mayReplaceSidecar
                 || earlier.isPresent() && !options.isTemporary()
                 || place().filter(each -> context.notes().isForgotten(options.name(), each))

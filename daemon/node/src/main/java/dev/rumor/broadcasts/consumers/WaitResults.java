@@ -161,13 +161,21 @@ final class WaitResults<T extends ProgramEntry<T>> {
         List<ConsumerResult> shown = new ArrayList<>();
         List<ConsumerResult> ended = new ArrayList<>();
         long replyBytes = 0;
+        var objections = awaited.objections(known.entrySet().stream()
+                .filter(each -> !gone.contains(each.getKey()))
+                .map(each -> each.getValue().entry())
+                .toList());
         for (Map.Entry<Key, Known<T>> each : known.entrySet()) {
             Known<T> consumer = each.getValue();
             Result answer = results.get(each.getKey());
             boolean isSilent = answer == null || !answer.isSettled() && !members.canAnswer(consumer.host());
             Result result = answer == null || isSilent
                     ? Result.of(each.getKey().id(), State.UNKNOWN, describeSilence(consumer, members))
-                    : answer;
+                    : objections
+                            .apply(consumer.entry())
+                            .filter(_ -> answer.state() == State.HANDLED && !answer.beganLater())
+                            .map(text -> Result.of(answer.id(), State.FAILED, "failed: " + text))
+                            .orElse(answer);
             replyBytes += result.reply().getBytes(StandardCharsets.UTF_8).length;
             ConsumerResult line = line(consumer, result, replyBytes <= MAX_REPLY_BYTES);
             // A wait does not trust the clocks, which could hide a consumer.
@@ -185,6 +193,9 @@ final class WaitResults<T extends ProgramEntry<T>> {
         shown.removeIf(each -> each.state() == State.HANDLED && failed.contains(each));
         shown.forEach(failed::remove);
         shown.addAll(failed);
+        if (shown.isEmpty() && awaited.isPurge()) {
+            return List.of(ConsumerResults.result("", "", State.HANDLED, "handled: no process has this cache"));
+        }
         return (shown.isEmpty() ? ended : shown).stream().sorted(ORDER).toList();
     }
 

@@ -14,6 +14,7 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Handling;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
@@ -262,6 +263,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void accept(Request request, int bytes) {
         hasWritten = request instanceof Request.Broadcast
                 || request instanceof Request.Handled
+                || request instanceof Request.CachePurge
                 || request instanceof Request.Write;
         serve(request.id(), request, bytes);
         transport.received(request, Framing.LENGTH_BYTES + bytes);
@@ -272,7 +274,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         switch (request) {
             case Request.Call<?, ?> call -> perform(call);
             case Request.Broadcast broadcast -> broadcast(id, broadcast);
-            case Request.Handled handled -> broadcast(handled, bytes);
+            case Request.Handled handled ->
+                answerHandled(
+                        id, bytes, session.broadcastHandled(handled.topic(), handled.payload(), handled.within()));
+            case Request.CachePurge purge ->
+                answerHandled(id, bytes, session.consumers().purge(purge.cache(), purge.keys(), purge.within()));
             case Request.Write write -> write(write);
             case Request.Service service -> changeService(id, service, bytes);
             case Request.Read _, Request.Consume _, Request.Watch _, Request.Catalog _, Request.Backup _ -> {
@@ -335,13 +341,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         answerWrite(id, bytes, stored, result -> new Reply.Accepted(id, result, wait));
     }
 
-    private void broadcast(Request.Handled request, int bytes) {
-        long id = request.id();
-        answerWrite(
-                id,
-                bytes + RECORD_OVERHEAD_BYTES,
-                session.broadcastHandled(request.topic(), request.payload(), request.within()),
-                result -> new Reply.Handled(id, result));
+    private void answerHandled(long id, int bytes, CompletableFuture<Handling> handling) {
+        answerWrite(id, bytes + RECORD_OVERHEAD_BYTES, handling, result -> new Reply.Handled(id, result));
     }
 
     private void write(Request.Write request) {

@@ -99,8 +99,15 @@ final class RolloutHandler {
                     .orElse("")));
         }
         String cursor = report.cursor();
-        gate.ifPresent(open -> report.failure()
-                .ifPresentOrElse(reason -> open.failed(cursor, reason, report.output()), () -> open.succeeded(cursor)));
+        gate.ifPresent(open -> {
+            if (report.failure().isEmpty()) {
+                open.succeeded(cursor);
+            } else if (report.refused().isEmpty()) {
+                open.failed(cursor, report.failure().get(), report.output());
+            } else {
+                open.refused(cursor, report.failure().get(), report.refused());
+            }
+        });
     }
 
     /// Call this for each batch of a read.

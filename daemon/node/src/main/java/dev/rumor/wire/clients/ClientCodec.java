@@ -22,6 +22,7 @@ import dev.rumor.client.wire.Release;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.BackupReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
+import dev.rumor.proto.client.v2.CachePurge;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ConsumerSignal;
@@ -71,6 +72,7 @@ public final class ClientCodec {
     private static final FieldLimits LIMITS = ServiceCodec.addLimits(ClientOperations.addLimits(WatchCodec.addLimits(
                     JobOperations.addLimitsOfReports(new FieldLimits(ClientRequest.getDescriptor())))))
             .with(BroadcastRequest.getDescriptor(), BroadcastRequest.RECORDS_FIELD_NUMBER, MAX_RECORDS)
+            .with(CachePurge.getDescriptor(), CachePurge.KEYS_FIELD_NUMBER, MAX_RECORDS)
             .with(ReadRequest.getDescriptor(), ReadRequest.TOPICS_FIELD_NUMBER, TopicPatterns.MAX_PATTERNS)
             .with(ReadRequest.getDescriptor(), ReadRequest.ORIGINS_FIELD_NUMBER, TrustedOrigins.MAX_COUNT)
             .with(WriteRequest.getDescriptor(), WriteRequest.CHANGES_FIELD_NUMBER, MAX_RECORDS);
@@ -162,11 +164,17 @@ public final class ClientCodec {
     }
 
     private static Request handled(long id, BroadcastRequest request) {
-        if (request.getRecordsCount() != 1 || request.hasWait() || request.getStopAfterFailure()) {
+        if (request.getRecordsCount() != (request.hasPurge() ? 0 : 1)
+                || request.hasWait()
+                || request.getStopAfterFailure()) {
             return invalid(id, "handled_within_ms needs one record, and neither wait nor stop_after_failure", 0);
         }
-        NewRecord record = request.getRecords(0);
         Duration within = Duration.ofMillis(Integer.toUnsignedLong(request.getHandledWithinMs()));
+        if (request.hasPurge()) {
+            CachePurge purge = request.getPurge();
+            return new Request.CachePurge(id, purge.getCache(), List.copyOf(purge.getKeysList()), within);
+        }
+        NewRecord record = request.getRecords(0);
         return new Request.Handled(id, record.getTopic(), record.getPayload().toByteArray(), within);
     }
 

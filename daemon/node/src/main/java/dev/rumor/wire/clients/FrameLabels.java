@@ -18,6 +18,7 @@ public final class FrameLabels {
             Map.entry(Request.Consume.class, "consume"),
             Map.entry(Request.Signal.class, "consumer_signal"),
             Map.entry(Request.Handled.class, "broadcast"),
+            Map.entry(Request.CachePurge.class, "broadcast"),
             Map.entry(Request.Write.class, "write"),
             Map.entry(Request.Get.class, "get"),
             Map.entry(Request.Watch.class, "watch"),

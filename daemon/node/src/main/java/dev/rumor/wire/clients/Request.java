@@ -96,6 +96,9 @@ public sealed interface Request {
     /// Broadcast one record, and wait for its consumers.
     record Handled(long id, String topic, byte[] payload, Duration within) implements Request {}
 
+    /// Purge keys from a cache.
+    record CachePurge(long id, String cache, List<String> keys, Duration within) implements Request {}
+
     /// Write keys.
     record Write(long id, List<KeyChange> changes, String message, Wait waitFor, boolean isRestore) implements Request {
 
@@ -142,7 +145,8 @@ public sealed interface Request {
     record Scope(long id, KeyScope scope) implements Request {}
 
     /// The result of the gate of this connection. It has no reply.
-    record Gate(long id, String cursor, Optional<String> failure, String output) implements Request {}
+    record Gate(long id, String cursor, Optional<String> failure, String output, List<String> refused)
+            implements Request {}
 
     /// The state of the program that applies the watch of this connection. It has no reply.
     record Watcher(long id, String name, String problem, boolean isJob, Optional<JobReport> job, ClientProcess process)

@@ -2,6 +2,7 @@ package dev.rumor.wire.clients;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import dev.rumor.api.JobWatch;
+import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.wire.ScopeLimits;
 import dev.rumor.proto.client.v2.GateReport;
 import dev.rumor.proto.client.v2.ScopeReport;
@@ -28,6 +29,7 @@ final class WatchCodec {
         scope.getFields().forEach(field -> limits.with(scope, field.getNumber(), ScopeLimits.MAX_ENTRIES));
         return limits.with(scope, ScopeReport.SOURCES_FIELD_NUMBER, MAX_PREFIXES)
                 .with(scope, ScopeReport.MANIFESTS_FIELD_NUMBER, MAX_PREFIXES)
+                .with(GateReport.getDescriptor(), GateReport.REFUSED_FIELD_NUMBER, JobReport.MAX_ITEMS)
                 .with(WatchRequest.getDescriptor(), WatchRequest.JOB_FIELD_NUMBER, 1)
                 .with(WatchRequest.Job.getDescriptor(), WatchRequest.Job.PREFIXES_FIELD_NUMBER, MAX_PREFIXES);
     }
@@ -57,7 +59,8 @@ final class WatchCodec {
                 id,
                 report.getCursor(),
                 report.hasFailure() ? Optional.of(report.getFailure()) : Optional.empty(),
-                report.getOutput());
+                report.getOutput(),
+                List.copyOf(report.getRefusedList()));
     }
 
     static Request decode(long id, WatchRequest watch) {

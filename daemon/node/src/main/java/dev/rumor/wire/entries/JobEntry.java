@@ -11,12 +11,15 @@ import dev.rumor.wire.frame.ProtobufCodec;
 import dev.rumor.wire.mapping.JobMapper;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /// The replicated description of a job; see `JobValue` in consumers.proto.
 ///
 /// @param file empty for a watch
 /// @param prefixes its sources and the keys of their manifests, as far as its client may get them
+/// @param declared the hashes of the keys of a watch of flags; empty if the job uses all keys of its prefixes
 /// @param signers empty if they are unknown
 @NullMarked
 public record JobEntry(
@@ -26,6 +29,7 @@ public record JobEntry(
         String file,
         String directory,
         List<String> prefixes,
+        Set<Long> declared,
         Optional<List<String>> signers,
         Optional<Pacing> pacing,
         Lifespan lifespan)
@@ -34,7 +38,11 @@ public record JobEntry(
     /// The stored form has this in place of the file of a watch.
     public static final String STORED_FILE_OF_WATCH = "-";
 
+    /// The processes of one watch can declare different flags.
+    public static final int MAX_DECLARED = 1_024;
+
     private static final FieldLimits LIMITS = Lifespan.addLimits(new FieldLimits(JobValue.getDescriptor()))
+            .with(JobValue.getDescriptor(), JobValue.DECLARED_FIELD_NUMBER, MAX_DECLARED)
             .with(JobValue.getDescriptor(), JobValue.PREFIXES_FIELD_NUMBER, JobReport.MAX_ITEMS)
             .with(JobValue.getDescriptor(), JobValue.SIGNERS_FIELD_NUMBER, JobReport.MAX_ITEMS);
 
@@ -58,7 +66,7 @@ public record JobEntry(
 
     @Override
     public JobEntry with(Lifespan other) {
-        return new JobEntry(name, client, isWatch, file, directory, prefixes, signers, pacing, other);
+        return new JobEntry(name, client, isWatch, file, directory, prefixes, declared, signers, pacing, other);
     }
 
     public byte[] encode() {
@@ -74,6 +82,7 @@ public record JobEntry(
                 .setFile(isWatch ? STORED_FILE_OF_WATCH : file)
                 .setDirectory(directory)
                 .addAllPrefixes(prefixes)
+                .addAllDeclared(new TreeSet<>(declared))
                 .addAllSigners(signers.orElse(List.of()))
                 .setSignersKnown(signers.isPresent())
                 .build();
@@ -98,6 +107,7 @@ public record JobEntry(
                 isWatch ? "" : value.getFile(),
                 value.getDirectory(),
                 List.copyOf(value.getPrefixesList()),
+                Set.copyOf(value.getDeclaredList()),
                 value.getSignersKnown() ? Optional.of(List.copyOf(value.getSignersList())) : Optional.empty(),
                 JobMapper.validPacing(value.getPacing()),
                 Lifespan.of(value.getLifespan()));

@@ -45,7 +45,8 @@ public final class JobMapper {
                         report.getBehind(),
                         report.getOmitsInstances()),
                 validPacing(report.getPacing()),
-                activity(report));
+                activity(report),
+                new JobReport.Flags(List.copyOf(report.getDeclaredList()), List.copyOf(report.getRefusedList())));
     }
 
     private static JobReport.Activity activity(dev.rumor.proto.client.v2.JobReport report) {

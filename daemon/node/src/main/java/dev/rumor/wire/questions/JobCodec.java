@@ -4,6 +4,7 @@ import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.JobMessages;
+import dev.rumor.client.consumers.JobReport;
 import dev.rumor.client.internal.Wrapping;
 import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.peer.v2.JobsQuery;
@@ -39,12 +40,14 @@ public final class JobCodec {
     private static final FieldLimits LIMITS = new FieldLimits(JobsQuery.getDescriptor())
             .with(JobsQuery.getDescriptor(), JobsQuery.HOSTS_FIELD_NUMBER, ConsumerCodec.MAX_HOSTS)
             .with(JobsQuery.getDescriptor(), JobsQuery.AFTER_FIELD_NUMBER, MAX_ITEMS)
+            .with(JobsQuery.getDescriptor(), JobsQuery.KEYS_FIELD_NUMBER, JobReport.MAX_ITEMS)
             .with(JobsQuery.getDescriptor(), JobsQuery.REMOVE_FIELD_NUMBER, MAX_ITEMS)
             .with(JobsReply.getDescriptor(), JobsReply.JOBS_FIELD_NUMBER, MAX_JOBS);
 
     /// @param hosts the members that answer
     /// @param after asks whether the jobs have applied these records, instead of for their states
-    public record Inquiry(Set<String> hosts, Optional<Map<Origin, Long>> after, List<Long> removals) {
+    /// @param keys see `JobsQuery`
+    public record Inquiry(Set<String> hosts, Optional<Map<Origin, Long>> after, Set<Long> keys, List<Long> removals) {
 
         public boolean concerns(String member) {
             return hosts.isEmpty() || hosts.contains(member);
@@ -72,6 +75,7 @@ public final class JobCodec {
         JobsQuery.Builder query = JobsQuery.newBuilder()
                 .addAllHosts(inquiry.hosts().size() <= ConsumerCodec.MAX_HOSTS ? inquiry.hosts() : List.of())
                 .setAwaits(inquiry.after().isPresent())
+                .addAllKeys(inquiry.keys())
                 .addAllRemove(inquiry.removals());
         inquiry.after().orElse(Map.of()).forEach((origin, number) -> query.putAfter(origin.toString(), number));
         return query.build().toByteArray();
@@ -86,6 +90,7 @@ public final class JobCodec {
             return new Inquiry(
                     Set.copyOf(query.getHostsList()),
                     query.getAwaits() ? Optional.of(after) : Optional.empty(),
+                    Set.copyOf(query.getKeysList()),
                     List.copyOf(query.getRemoveList()));
         });
     }

@@ -82,7 +82,8 @@ final class JobAgent extends Agent {
                         List.of(),
                         result,
                         Optional.empty(),
-                        JobReport.Activity.IDLE));
+                        JobReport.Activity.IDLE,
+                        JobReport.Flags.NONE));
     }
 
     @Override

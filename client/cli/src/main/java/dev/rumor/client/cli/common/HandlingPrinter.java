@@ -35,7 +35,10 @@ public final class HandlingPrinter {
     public static void print(List<ConsumerResult> results, Output out) {
         out.println("handled on " + Quantity.number(Handling.handledHosts(results)) + " of "
                 + Quantity.number(Handling.hosts(results))
-                + (results.stream().anyMatch(each -> each.host().isEmpty()) ? " known hosts" : " hosts")
+                + (Handling.unhandled(results).stream()
+                                .anyMatch(each -> each.host().isEmpty())
+                        ? " known hosts"
+                        : " hosts")
                 + describeProcesses(results));
         Table unhandled = new Table();
         for (ConsumerResult each : Handling.unhandled(results)) {
