@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// The network namespace of one host.
 ///
 /// @param holder a process that keeps the namespace while the host runs no program
-record Namespace(Process holder, String address) {
+public record Namespace(Process holder, String address) {
 
     static Namespace create(String address) throws IOException {
         Process holder = new ProcessBuilder("unshare", "--net", "sh", "-c", "echo ready; exec cat")
@@ -23,7 +23,7 @@ record Namespace(Process holder, String address) {
     }
 
     /// `nsenter` replaces itself with the command, so signals reach the command.
-    List<String> enter(List<String> command) {
+    public List<String> enter(List<String> command) {
         return Stream.concat(Stream.of("nsenter", "--target", "" + holder.pid(), "--net"), command.stream())
                 .toList();
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// The bridge of one cluster, and its faults. The faults affect only packets between hosts, so the trial always
 /// reaches all hosts.
-final class Network {
+public final class Network {
 
     private static final AtomicInteger COUNT = new AtomicInteger();
     private static final Pattern COUNTER = Pattern.compile("counter packets \\d+ bytes (\\d+)");
@@ -21,7 +21,7 @@ final class Network {
     private int hosts;
 
     /// Without an address of its own, a bridge takes that of a port, and changes it when hosts are added.
-    Network() throws IOException, InterruptedException {
+    public Network() throws IOException, InterruptedException {
         Commands.run("""
             link add %1$s address 02:00:00:00:00:%3$02x type bridge
             address add %2$s254/24 dev %1$s
@@ -35,7 +35,7 @@ final class Network {
         return subnet + 254;
     }
 
-    Namespace addHost() throws IOException, InterruptedException {
+    public Namespace addHost() throws IOException, InterruptedException {
         Namespace host = Namespace.create(subnet + ++hosts);
         Commands.run("""
             link add %1$sp%2$d type veth peer name eth0 netns %3$d
@@ -53,6 +53,13 @@ final class Network {
     void cut(Collection<? extends Host> one, Collection<? extends Host> other)
             throws IOException, InterruptedException {
         addRulesBetween(one, other, "drop");
+    }
+
+    /// Drops all packets between these hosts and all others.
+    public void cutOff(Collection<Namespace> group) throws IOException, InterruptedException {
+        String inside = group.stream().map(Namespace::address).collect(Collectors.joining(", ", "{ ", " }"));
+        nft(rule("ip saddr %s ip daddr != %<s drop".formatted(inside))
+                + rule("ip saddr != %s ip daddr %<s drop".formatted(inside)));
     }
 
     /// Drops a random part of the packets in each direction.
@@ -85,7 +92,7 @@ final class Network {
     }
 
     /// Ends all faults.
-    void repair() throws IOException, InterruptedException {
+    public void repair() throws IOException, InterruptedException {
         nft("""
             add table bridge %1$s
             add chain bridge %1$s faults { type filter hook forward priority 0; }

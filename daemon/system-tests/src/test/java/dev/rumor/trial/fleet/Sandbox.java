@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /// Runs a Java program as the first process of new user, network, mount and process namespaces. Its network has no
 /// connection to this machine. When it ends, the kernel kills its other processes and removes its interfaces, rules
 /// and files. So nothing remains, even if the trial is killed.
-final class Sandbox {
+public final class Sandbox {
 
     /// A private file system in memory. Real hosts do not share a disk.
     static final Path FILES = Path.of("/dev/shm");
@@ -28,7 +28,8 @@ final class Sandbox {
     }
 
     /// Copies the output of the program, and returns its exit code.
-    static int run(Class<?> main, List<String> arguments, PrintWriter out) throws IOException, InterruptedException {
+    public static int run(Class<?> main, List<String> arguments, PrintWriter out)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(UNSHARE.split(" ")));
         command.addAll(List.of("sh", "-ec", SETUP, "sandbox", Commands.JAVA, "-D" + MARK + "=true", "-Xmx512m"));
         command.addAll(Host.SMALL_JVM);
@@ -51,7 +52,7 @@ final class Sandbox {
     }
 
     /// Ends the program in the sandbox when its standard input closes, which also happens if its parent is killed.
-    static void endWithParent() {
+    public static void endWithParent() {
         Thread.ofPlatform().daemon().start(() -> {
             try {
                 System.in.transferTo(OutputStream.nullOutputStream());
