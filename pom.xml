@@ -87,6 +87,7 @@
     <spring-boot.version>4.2.1</spring-boot.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-cloud-consul.version>5.1.1</spring-cloud-consul.version>
+    <junixsocket.version>2.10.1</junixsocket.version>
     <micronaut.version>4.10.8</micronaut.version>
     <checkstyle.version>14.6.0</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
@@ -906,6 +907,7 @@
       <id>slow</id>
       <modules>
         <module>compatibility/spring</module>
+        <module>compatibility/spring-cache</module>
         <module>compatibility/micronaut</module>
         <module>compatibility/libraries</module>
         <module>daemon/system-tests</module>

@@ -137,6 +137,20 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- The same for FrameworksIT. -->
+      <groupId>dev.rumor</groupId>
+      <artifactId>rumor-spring-cache-application</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- The same for MicronautIT. -->
       <groupId>dev.rumor</groupId>
       <artifactId>rumor-micronaut-application</artifactId>
