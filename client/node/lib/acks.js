@@ -1,16 +1,18 @@
 // Sends acknowledgements and signs of life, also while an async callback runs.
 
-import { now } from './lease.js';
-import { asRumorError } from './results.js';
+'use strict';
+
+const { now } = require('./lease.js');
+const { asRumorError } = require('./results.js');
 
 /** @import { RumorError } from './results.js' */
 /** @typedef {{ outcome: string, reason: string } | undefined} Failure */
 
 const MAX_IDS = 1000;
-export const SIGN_OF_LIFE_MS = 2000;
+const SIGN_OF_LIFE_MS = 2000;
 
 /** Belongs to one connection of a stream. The next connection repeats the lines that remain unacknowledged. */
-export class Acks {
+class Acks {
   /** @type {RumorError | undefined} */
   error;
   /** @type {[string, Failure][]} The daemon pauses at 65,536 unacknowledged records. */
@@ -88,3 +90,5 @@ export class Acks {
 
 /** @param {Failure} one @param {Failure} other */
 const isSame = (one, other) => one?.outcome === other?.outcome && one?.reason === other?.reason;
+
+module.exports = { Acks, SIGN_OF_LIFE_MS };

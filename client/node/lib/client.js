@@ -1,19 +1,22 @@
 // The Node.js client of Rumor. types.d.ts describes it.
+//
+// The modules are CommonJS, which `import`, `require` and Jest can all load. They take the modules of Node.js from
+// `getBuiltinModule`, because a bundle in the format of ES modules has no `require` for them.
 
-import { isUtf8 } from 'node:buffer';
-import { inspect } from 'node:util';
-import { consume } from './consumer.js';
-import { GRACE_MS, Http, target } from './http.js';
-import { content, handled, notText, RumorError, stored, WaitError } from './results.js';
-import { Settings } from './settings.js';
-import { watch } from './watch.js';
+'use strict';
+
+const { isUtf8 } = process.getBuiltinModule('node:buffer');
+const { inspect } = process.getBuiltinModule('node:util');
+const { consume } = require('./consumer.js');
+const { GRACE_MS, Http, target } = require('./http.js');
+const { content, handled, notText, RumorError, stored, WaitError } = require('./results.js');
+const { Settings } = require('./settings.js');
+const { watch } = require('./watch.js');
 
 /** @import { Data, Options, Rumor as Api, WaitOptions } from './types.js' */
 
-export { RumorError, WaitError };
-
 /** @implements {Api} */
-export class Rumor {
+class Rumor {
   /** @type {import('./stream.js').Context} */
   #context;
 
@@ -149,3 +152,5 @@ function checked(name, ms) {
   if (typeof ms === 'number' && ms >= 1 && ms <= 86_400_000) return Math.round(ms);
   throw new RangeError(`${name} must be 1 to 86400000 milliseconds, not ${inspect(ms)}`);
 }
+
+module.exports = { Rumor, RumorError, WaitError };

@@ -1,9 +1,11 @@
 // Passes records to a callback, and acknowledges each one after the callback has finished.
 
-import { setTimeout } from 'node:timers/promises';
-import { inspect } from 'node:util';
-import { content, printable, RumorError } from './results.js';
-import { checkCallback, describe, Handle, Stream } from './stream.js';
+'use strict';
+
+const { setTimeout } = process.getBuiltinModule('node:timers/promises');
+const { inspect } = process.getBuiltinModule('node:util');
+const { content, printable, RumorError } = require('./results.js');
+const { checkCallback, describe, Handle, Stream } = require('./stream.js');
 
 /**
  * @import { Acks } from './acks.js'
@@ -22,7 +24,7 @@ const MAX_PAUSE_MS = 60_000;
  * @param {ConsumeOptions<boolean>} options
  * @returns {Promise<Consumer>}
  */
-export async function consume(context, topics, callback, { name, onGap, durable = false, binary = false }) {
+async function consume(context, topics, callback, { name, onGap, durable = false, binary = false }) {
   checkCallback('the callback', callback);
   checkCallback('onGap', onGap);
   if (typeof name !== 'string' || !topics.length)
@@ -112,3 +114,5 @@ export async function consume(context, topics, callback, { name, onGap, durable 
   await stream.start();
   return new Handle(stream);
 }
+
+module.exports = { consume };

@@ -2,8 +2,11 @@
 //
 // The event loop does not run during the event 'exit'. So a worker thread sends the requests, and this thread blocks.
 
-import { existsSync } from 'node:fs';
-import { Worker } from 'node:worker_threads';
+'use strict';
+
+const { existsSync } = process.getBuiltinModule('node:fs');
+const { join } = process.getBuiltinModule('node:path');
+const { Worker } = process.getBuiltinModule('node:worker_threads');
 
 // The worker needs time for its start, and a second for its requests.
 const LIMIT_MS = 2000;
@@ -14,7 +17,7 @@ const LIMIT_MS = 2000;
 const streams = new Set();
 
 /** Returns a function that undoes it. @param {() => Ending | undefined} stop */
-export function atExit(stop) {
+function atExit(stop) {
   if (!streams.size) process.on('exit', endAll);
   streams.add(stop);
   return () => {
@@ -27,7 +30,7 @@ function endAll() {
   const endings = [...streams].flatMap(stop => stop() ?? []);
   const done = new Int32Array(new SharedArrayBuffer(4));
   try {
-    const file = new URL('./exit-worker.js', import.meta.url);
+    const file = join(__dirname, 'exit-worker.js');
     if (!endings.length || !existsSync(file)) return;
     // The worker must not load the modules that the options of the program name.
     new Worker(file, { workerData: { endings, done }, execArgv: [], env: {} });
@@ -36,3 +39,5 @@ function endAll() {
     // A bundler can have moved this file, or permissions can forbid workers. The leases then expire.
   }
 }
+
+module.exports = { atExit };

@@ -1,13 +1,15 @@
 // Connections to the daemon. No request is sent twice.
 
-import { once } from 'node:events';
-import { Agent, ClientRequest } from 'node:http';
-import net from 'node:net';
-import tls from 'node:tls';
-import { isDeepStrictEqual } from 'node:util';
-import { asRumorError, RumorError } from './results.js';
-import { portOf } from './settings.js';
-import { Token, Unproved } from './token.js';
+'use strict';
+
+const { once } = process.getBuiltinModule('node:events');
+const { Agent, ClientRequest } = process.getBuiltinModule('node:http');
+const net = process.getBuiltinModule('node:net');
+const tls = process.getBuiltinModule('node:tls');
+const { isDeepStrictEqual } = process.getBuiltinModule('node:util');
+const { asRumorError, RumorError } = require('./results.js');
+const { portOf } = require('./settings.js');
+const { Token, Unproved } = require('./token.js');
 
 // The oldest daemon that this client can use. Each request states it, so an older daemon refuses before it acts.
 const RELEASE = '0.8';
@@ -19,15 +21,15 @@ const MAX_HANDSHAKES = 2;
 // A timer can fire this much before its time.
 const TIMER_ERROR_MS = 50;
 // A call ends less than a second after `within`. In this time, the daemon's report of a failed wait can arrive.
-export const GRACE_MS = 900;
+const GRACE_MS = 900;
 // A program starts without a lease, and ends without the daemon's answer, after this time.
-export const BRIEF_MS = 1000;
+const BRIEF_MS = 1000;
 
 /** The time for the next step of a call. @param {number} deadline by `performance.now` @param {number} timeout */
 const left = (deadline, timeout) => Math.max(0, Math.ceil(Math.min(timeout, deadline - performance.now())));
 
 /** @param {string} path @param {Record<string, unknown>} parameters */
-export function target(path, parameters = {}) {
+function target(path, parameters = {}) {
   const query = Object.entries({ ...parameters, requires: RELEASE }).flatMap(([name, values]) =>
     [values ?? []].flat().map(value => `${name}=${encodeURIComponent(String(value))}`),
   );
@@ -37,14 +39,14 @@ export function target(path, parameters = {}) {
 /** The refusal of a daemon that has not stated its release, and so may not know the parameter `requires`. */
 class UnknownRelease extends RumorError {}
 
-export class Connection {
+class Connection {
   /** @type {Token | undefined} */
   token;
   idleSince = 0;
   willClose = false;
   #agent = new Agent({ keepAlive: true, maxSockets: 1 });
 
-  /** @param {URL} url @param {net.Socket} socket */
+  /** @param {URL} url @param {import('node:net').Socket} socket */
   constructor(url, socket) {
     this.url = url;
     this.host = url.host;
@@ -53,7 +55,7 @@ export class Connection {
   }
 
   /**
-   * @param {URL} url @param {number} timeout @param {tls.ConnectionOptions} [secure]
+   * @param {URL} url @param {number} timeout @param {import('node:tls').ConnectionOptions} [secure]
    * @param {(error: NodeJS.ErrnoException) => string} [explain] Describes a certificate that is not trusted.
    */
   static async open(url, timeout, secure, explain = String) {
@@ -139,7 +141,7 @@ export class Connection {
   }
 }
 
-export class Http {
+class Http {
   isClosed = false;
   /** @type {Connection[]} */
   #idle = [];
@@ -331,3 +333,5 @@ export class Http {
     for (const each of this.#idle.splice(0)) each.socket.destroy();
   }
 }
+
+module.exports = { BRIEF_MS, Connection, GRACE_MS, Http, target };

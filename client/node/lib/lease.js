@@ -1,6 +1,8 @@
 // The time until which no wait can succeed without this process.
 
-import { RumorError } from './results.js';
+'use strict';
+
+const { RumorError } = require('./results.js');
 
 // Smaller differences between the two clocks are rounding, or a slow correction.
 const MIN_JUMP_MS = 50;
@@ -12,7 +14,7 @@ let skipped = 0;
  * Milliseconds. The monotonic clock stands still while the host is suspended, so each jump of the wall clock counts as
  * time that has passed. A jump back counts too, because it can hide a suspension.
  */
-export function now() {
+function now() {
   const monotonic = performance.now();
   const jump = Date.now() - monotonic - offset;
   if (Math.abs(jump) > MIN_JUMP_MS) {
@@ -23,7 +25,7 @@ export function now() {
 }
 
 /** Belongs to one connection of a stream, and ends with it. */
-export class Lease {
+class Lease {
   until = 0;
   isAnswered = false;
   reason = 'no lease: the daemon has not answered yet';
@@ -43,3 +45,5 @@ export class Lease {
     return now() < this.until ? undefined : new RumorError(this.reason, 'unreachable');
   }
 }
+
+module.exports = { Lease, now };

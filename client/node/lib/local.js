@@ -1,16 +1,18 @@
 // The files that the daemons of this host leave in their data directories.
 
-import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
-import { Token } from './token.js';
+'use strict';
+
+const { accessSync, constants, existsSync, readdirSync } = process.getBuiltinModule('node:fs');
+const { homedir } = process.getBuiltinModule('node:os');
+const { basename, dirname, join } = process.getBuiltinModule('node:path');
+const { Token } = require('./token.js');
 
 const SECRET_OF_PACKAGE = '/etc/rumor/cluster.secret';
 // A daemon without security leaves this file, with its port, where an older token would stop its clients.
 const MARK = 'unsecured-';
 
 /** @param {string} name */
-export const variable = name => process.env[name]?.trim() ?? '';
+const variable = name => process.env[name]?.trim() ?? '';
 
 function roots() {
   const home = variable('XDG_STATE_HOME').startsWith('/') ? variable('XDG_STATE_HOME') : `${homedir()}/.local/state`;
@@ -57,7 +59,7 @@ function allows(file, mode) {
 }
 
 /** If the daemon needs a token that this user cannot read, its error says so. */
-export function localTokens() {
+function localTokens() {
   return roots().flatMap(root =>
     search(root)
       .filter(isToken)
@@ -70,7 +72,7 @@ export function localTokens() {
  * @param {number[]} ports
  * @param {boolean} isAnyPort The port of the daemon is only a guess, so the tokens of other ports count too.
  */
-export function signOfSecurity(ports, isAnyPort) {
+function signOfSecurity(ports, isAnyPort) {
   const doubtful = [];
   let hasMark = false;
   for (const root of roots()) {
@@ -93,6 +95,8 @@ export function signOfSecurity(ports, isAnyPort) {
 }
 
 /** Whether the daemon of this token has restarted without a secret. @param {string} token */
-export function hasDroppedSecurity(token) {
+function hasDroppedSecurity(token) {
   return !existsSync(token) && search(dirname(token), 0).some(each => !isToken(each));
 }
+
+module.exports = { hasDroppedSecurity, localTokens, signOfSecurity, variable };

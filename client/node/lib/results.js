@@ -1,5 +1,7 @@
 // The results of requests, and their errors.
 
+'use strict';
+
 /** @import { Result } from './types.js' */
 /** @typedef {Record<string, any>} Json */
 
@@ -9,10 +11,10 @@ const CONTROLS = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 const ESCAPES = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
 /** Text from another host must neither control a terminal nor forge a line of a log. @param {string} text */
-export const printable = text =>
+const printable = text =>
   text.replace(CONTROLS, each => ESCAPES[each] ?? `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-export class RumorError extends Error {
+class RumorError extends Error {
   name = 'RumorError';
 
   /** @param {string} message @param {string} code @param {ErrorOptions} [options] */
@@ -22,7 +24,7 @@ export class RumorError extends Error {
   }
 }
 
-export class WaitError extends RumorError {
+class WaitError extends RumorError {
   name = 'WaitError';
 
   /** @param {string} message @param {string} id @param {string[]} hosts */
@@ -34,13 +36,13 @@ export class WaitError extends RumorError {
 }
 
 /** @param {Json} answer @returns {Result} */
-export function stored({ id, reached = true, missing = [] }) {
+function stored({ id, reached = true, missing = [] }) {
   if (reached) return { id, hosts: 0, processes: 0, replies: [] };
   throw new WaitError(`${id} is stored, but not yet on ${missing.join(', ') || 'enough members'}`, id, missing);
 }
 
 /** @param {Json} answer @returns {Result} */
-export function handled(answer) {
+function handled(answer) {
   const { id, hosts } = answer;
   /** @type {Json[]} */
   const results = answer.consumers;
@@ -62,19 +64,21 @@ export function handled(answer) {
  * Returns the payload or the value of a line. The daemon uses Base64 only for bytes that are no UTF-8.
  * @param {Json} line @param {string} field @param {boolean} binary @returns {any}
  */
-export function content(line, field, binary) {
+function content(line, field, binary) {
   if (field in line) return binary ? Buffer.from(line[field]) : line[field];
   if (binary) return Buffer.from(line[`${field}_base64`], 'base64');
   throw notText(line.key ?? line.id);
 }
 
 /** @param {string} subject */
-export function notText(subject) {
+function notText(subject) {
   return new RumorError(`'${subject}' is no UTF-8 text; read it with binary: true`, 'invalid');
 }
 
 /** @param {unknown} error @param {string} context @param {string} code */
-export function asRumorError(error, context, code) {
+function asRumorError(error, context, code) {
   if (error instanceof RumorError) return error;
   return new RumorError(`${context}: ${error instanceof Error ? error.message : error}`, code, { cause: error });
 }
+
+module.exports = { asRumorError, content, handled, notText, printable, RumorError, stored, WaitError };

@@ -1,15 +1,17 @@
 // Finds the daemon and the credentials, from options and from the environment.
 
-import { hasDroppedSecurity, localTokens, signOfSecurity, variable } from './local.js';
-import { read, Token } from './token.js';
+'use strict';
+
+const { hasDroppedSecurity, localTokens, signOfSecurity, variable } = require('./local.js');
+const { read, Token } = require('./token.js');
 
 /** @param {URL} url */
-export const portOf = url => Number(url.port) || (url.protocol === 'https:' ? 443 : 80);
+const portOf = url => Number(url.port) || (url.protocol === 'https:' ? 443 : 80);
 
 /** @param {URL} url */
 const isLoopback = url => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
 
-export class Settings {
+class Settings {
   /** The file of the local token whose daemon has last proved itself. */
   #proved = '';
 
@@ -108,3 +110,5 @@ function localNodes() {
   const node = new Set(meant).size === 1 ? meant[0] : '127.0.0.1:7400';
   return [...new Set([node.replace(/.*:/, '127.0.0.1:'), node])];
 }
+
+module.exports = { portOf, Settings };

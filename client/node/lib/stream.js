@@ -1,12 +1,14 @@
 // The common part of consumers and watches: a loop that reads lines and reconnects.
 
-import { setImmediate, setTimeout } from 'node:timers/promises';
-import { inspect, types } from 'node:util';
-import { Acks, SIGN_OF_LIFE_MS } from './acks.js';
-import { atExit } from './exit.js';
-import { BRIEF_MS, target } from './http.js';
-import { Lease, now } from './lease.js';
-import { asRumorError, RumorError } from './results.js';
+'use strict';
+
+const { setImmediate, setTimeout } = process.getBuiltinModule('node:timers/promises');
+const { inspect, types } = process.getBuiltinModule('node:util');
+const { Acks, SIGN_OF_LIFE_MS } = require('./acks.js');
+const { atExit } = require('./exit.js');
+const { BRIEF_MS, target } = require('./http.js');
+const { Lease, now } = require('./lease.js');
+const { asRumorError, RumorError } = require('./results.js');
 
 /**
  * @import { IncomingMessage } from 'node:http'
@@ -28,7 +30,7 @@ const MIN_READ_MS = 10_000;
 // Callbacks that never wait would otherwise keep the event loop from the acknowledgements.
 const MAX_TURN_MS = 10;
 
-export class Stream {
+class Stream {
   /** Whether the start can return. */
   isReady = false;
   /** Whether the data of the program is as new as the lines that were read. */
@@ -249,7 +251,7 @@ export class Stream {
 }
 
 /** The part of a stream that the application sees. */
-export class Handle {
+class Handle {
   #stream;
 
   /** @param {Stream} stream */
@@ -294,15 +296,17 @@ function within(timeout, step) {
 }
 
 /** The daemon keeps 200 characters of a reason. @param {unknown} error */
-export function describe(error) {
+function describe(error) {
   const isError = error instanceof Error || types.isNativeError(error);
   const text = error instanceof RumorError ? error.message : isError ? `${error}` : inspect(error);
   return text.slice(0, 200).toWellFormed();
 }
 
 /** A call of a generator function does nothing, so it must not count as a success. @param {string} name @param {unknown} callback */
-export function checkCallback(name, callback) {
+function checkCallback(name, callback) {
   if (typeof callback !== 'function' || types.isGeneratorFunction(callback)) {
     throw new TypeError(`${name} must be a function without yield, not ${inspect(callback)}`);
   }
 }
+
+module.exports = { checkCallback, describe, Handle, Stream };

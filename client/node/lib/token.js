@@ -1,11 +1,13 @@
 // A token file, and the TLS with which a daemon proves that it may get the token.
 
-import { X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { asRumorError, RumorError } from './results.js';
+'use strict';
+
+const { X509Certificate } = process.getBuiltinModule('node:crypto');
+const { readFileSync } = process.getBuiltinModule('node:fs');
+const { asRumorError, RumorError } = require('./results.js');
 
 /** @param {string} file @param {string} kind */
-export function read(file, kind) {
+function read(file, kind) {
   try {
     return readFileSync(file, 'utf8');
   } catch (error) {
@@ -13,7 +15,7 @@ export function read(file, kind) {
   }
 }
 
-export class Token {
+class Token {
   /** Reads the file. @param {string} file */
   constructor(file) {
     const lines = [...read(file, 'token').matchAll(/^[\uFEFF \t]*(\w+)[ \t]+(\S+)/gm)];
@@ -78,7 +80,7 @@ export class Token {
 }
 
 /** The listener may be another program than the daemon. */
-export class Unproved extends Error {}
+class Unproved extends Error {}
 
 /** @param {Buffer} key */
 const keyId = key => key.toString('hex', 0, 8);
@@ -105,3 +107,5 @@ function der(tag, ...parts) {
   const content = Buffer.concat(parts);
   return Buffer.from([tag, ...(content.length < 128 ? [] : [0x81]), content.length, ...content]);
 }
+
+module.exports = { read, Token, Unproved };

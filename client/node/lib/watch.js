@@ -1,10 +1,12 @@
 // Keeps the values of a prefix in memory.
 
-import { isDeepStrictEqual } from 'node:util';
-import { target } from './http.js';
-import { now } from './lease.js';
-import { content, RumorError } from './results.js';
-import { checkCallback, describe, Handle, Stream } from './stream.js';
+'use strict';
+
+const { isDeepStrictEqual } = process.getBuiltinModule('node:util');
+const { target } = require('./http.js');
+const { now } = require('./lease.js');
+const { content, RumorError } = require('./results.js');
+const { checkCallback, describe, Handle, Stream } = require('./stream.js');
 
 /**
  * @import { IncomingMessage } from 'node:http'
@@ -20,7 +22,7 @@ const MAX_SILENCE_MS = 20_000;
  * @param {import('./stream.js').Context} context @param {string} prefix @param {WatchOptions<any>} options
  * @returns {Promise<Watch<any>>}
  */
-export async function watch(context, prefix, { name, onChange = () => {}, binary = false }) {
+async function watch(context, prefix, { name, onChange = () => {}, binary = false }) {
   checkCallback('onChange', onChange);
   const isNamed = name !== undefined;
   /** @type {Map<string, Json>} */
@@ -127,3 +129,5 @@ class Values extends Handle {
     for (const [key, value] of this) action.call(self, value, key, this);
   }
 }
+
+module.exports = { watch };

@@ -99,7 +99,8 @@ class ClientPackagesIT {
             (cd client/node; npm pack --silent --pack-destination "$1")
             cd "$1"
             npm install --silent --offline --no-audit ./rumor-client-*.tgz
-            node --input-type=module -e 'import * as it from "rumor-client"; console.log("import", ...Object.keys(it))'
+            node --input-type=module -e 'import { Rumor, RumorError, WaitError } from "rumor-client"
+              console.log("import", Rumor.name, RumorError.name, WaitError.name)'
             node -e 'console.log("require", ...Object.keys(require("rumor-client")))'
             "$tools/.bin/tsc" --strict --noEmit --module nodenext --typeRoots "$tools/@types" typed.mts
             """, "node", "npm");

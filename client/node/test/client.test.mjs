@@ -13,7 +13,7 @@ import { Rumor } from '../lib/client.js';
 import { now } from '../lib/lease.js';
 import { Settings } from '../lib/settings.js';
 import { Token } from '../lib/token.js';
-import { CURRENT, FakeDaemon, TRICKLE, until } from './fake-daemon.js';
+import { CURRENT, FakeDaemon, TRICKLE, until } from './fake-daemon.mjs';
 
 const LOCAL_TOKEN = `bearer secret\nserver ${'A'.repeat(43)}\nnode 127.0.0.1:`;
 const options = { name: 'c', onGap() {} };
