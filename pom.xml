@@ -52,6 +52,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <sqlite.version>3.55.0.0</sqlite.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <re2j.version>1.9</re2j.version>
     <!-- The versions from 10.26.5 can have CVE-2026-22028, and no WebJar has a fixed one (10.26.10, 10.27.3, or 10.28.2
          and newer). -->
@@ -285,6 +286,11 @@
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

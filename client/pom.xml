@@ -23,6 +23,12 @@
       <artifactId>rumor-proto</artifactId>
     </dependency>
     <dependency>
+      <!-- Only an application that uses caches needs it. -->
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -380,6 +380,7 @@ class ArchitectureTest {
     void theClientUsesOnlyItsLowerPackages() {
         String[] packages = {
             "dev.rumor.client",
+            "dev.rumor.client.caches",
             "dev.rumor.client.consumers",
             "dev.rumor.client.internal",
             "dev.rumor.client.text",
@@ -397,7 +398,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        client      | ROOT consumers internal text wire security shared
+        client      | ROOT caches consumers internal text wire security shared
         client/cli  | json cli cli.common cli.formats cli.signing cli.state cli.files cli.watch cli.deploy
         client/jobs | jobs.secrets jobs.template jobs
         """)
@@ -424,8 +425,11 @@ class ArchitectureTest {
                                 "jdk.net",
                                 "org.jspecify..",
                                 "com.google.protobuf..",
+                                "com.github.benmanes.caffeine..",
                                 "dev.rumor.proto..")))
                 .check(CLASSES);
+        // This library is optional, and only a cache loads this class.
+        onlyIn("com.github.benmanes.caffeine..", simpleName("CacheEntries")).check(CLASSES);
     }
 
     /// An application may have any release of the client, so the module uses only its public package.

@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import java.time.Duration;
+import java.util.List;
 
 /// How a client connects to a node.
 ///
@@ -19,5 +20,11 @@ public record ConnectOptions(Duration timeout, Credentials credentials) {
     /// Connections without encryption.
     public static ConnectOptions of(Duration timeout) {
         return new ConnectOptions(timeout, null);
+    }
+
+    /// Where this daemon listens now. The local one can have restarted with another address.
+    Address follow(Address node) {
+        List<Address> local = credentials == null ? List.of() : credentials.localNodes();
+        return local.isEmpty() || local.contains(node) ? node : local.get(0);
     }
 }

@@ -1,9 +1,11 @@
 package dev.rumor.client;
 
+import dev.rumor.client.caches.CacheNode;
 import dev.rumor.client.consumers.Acknowledger;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
 import dev.rumor.client.consumers.StreamLease;
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.internal.ReadEvents;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.wire.ContactChanges;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// One connection of a [RemoteConsumer]. One thread receives its replies, and the application takes their records. So
 /// the reply to an acknowledgement does not wait for a program that does not read.
 @NullMarked
-final class ConsumerLink implements AutoCloseable {
+final class ConsumerLink implements AutoCloseable, CacheNode.Link {
 
     /// The read has the id 1.
     private static final long ACKNOWLEDGE_ID = 2;
@@ -86,7 +88,7 @@ final class ConsumerLink implements AutoCloseable {
         acknowledger = new Acknowledger(
                 (batch, awaitsSave) ->
                         acknowledge(ConsumerMessages.toProtobuf(options.name(), owner, number, batch, awaitsSave)),
-                RumorClient.CALLBACKS,
+                DaemonThreads.POOL,
                 connection::close);
         if (process.lease() != ClientProcess.Lease.NONE) {
             connection.keepRenewingLease();
@@ -136,7 +138,7 @@ final class ConsumerLink implements AutoCloseable {
             signalNanos = System.nanoTime();
             ClientRequest.Builder signal = ClientRequest.newBuilder();
             signal.getConsumerSignalBuilder().setTakenBytes(takenBytes);
-            RumorClient.CALLBACKS.execute(() -> send(signal));
+            DaemonThreads.POOL.execute(() -> send(signal));
         }
     }
 
@@ -209,7 +211,25 @@ final class ConsumerLink implements AutoCloseable {
                 read.hasOutOfContactMs() ? Optional.of(Duration.ofMillis(read.getOutOfContactMs())) : Optional.empty());
     }
 
-    StreamLease lease() {
+    /// The receiving thread takes the events itself, so the handler must not block.
+    @Override
+    public void forEach(Consumer<ReadEvent> handler) {
+        Runnable passEvents = () -> {
+            while (hasEvent()) {
+                ReadEvent event = next(true);
+                handler.accept(event);
+                acknowledger.acknowledge(event, Outcome.HANDLED);
+            }
+        };
+        passEvents.run();
+        throw receive(batch -> {
+            load(batch);
+            passEvents.run();
+        });
+    }
+
+    @Override
+    public StreamLease lease() {
         return connection.lease;
     }
 

@@ -89,14 +89,14 @@ final class PendingRequests implements AutoCloseable {
     /// Sends one request on a connection of its own, for a process whose stream has ended. Like the stream, it follows
     /// the local daemon to another address.
     static ClientReply sendAlone(Address node, ConnectOptions connect, ClientRequest.Builder request) {
-        List<Address> local = connect.credentials() == null
-                ? List.of()
-                : connect.credentials().localNodes();
-        Address daemon = local.isEmpty() || local.contains(node) ? node : local.get(0);
         try (PendingRequests alone =
-                new PendingRequests(Connection.open(daemon, connect, ClientIdentity.UNNAMED)).start()) {
+                new PendingRequests(Connection.open(connect.follow(node), connect, ClientIdentity.UNNAMED)).start()) {
             return alone.send(request, RequestLimits.MAX_WAIT).join();
         }
+    }
+
+    Address address() {
+        return connection.address();
     }
 
     LocalHost host() {

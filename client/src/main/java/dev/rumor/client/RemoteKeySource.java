@@ -25,9 +25,7 @@ final class RemoteKeySource implements ValueWatch.KeySource {
             String name,
             List<String> declared,
             ClientProcess process,
-            Address node,
-            ConnectOptions connect,
-            ClientIdentity identity,
+            Connector daemon,
             Consumer<String> log) {
         this.prefix = prefix;
         this.declared = declared;
@@ -35,7 +33,8 @@ final class RemoteKeySource implements ValueWatch.KeySource {
         reporter.setProcess(process);
         reporter.describeJob(
                 JobReport.ofWatch(prefix, JobReport.Result.NONE, new JobReport.Flags(declared, List.of())));
-        watch = reporter.openJob(name, List.of(prefix), true, List.of(node), connect, identity, log);
+        watch = reporter.openJob(
+                name, List.of(prefix), true, List.of(daemon.address()), daemon.options, daemon.identity, log);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.caches.ClientCaches;
 import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
@@ -8,10 +9,8 @@ import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.consumers.ValueWatch;
 import dev.rumor.client.internal.CallDeadline;
-import dev.rumor.client.internal.ClientEnvironment;
 import dev.rumor.client.internal.Contents;
 import dev.rumor.client.internal.DaemonThreads;
-import dev.rumor.client.internal.DowngradeGuard;
 import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
@@ -57,7 +56,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -72,8 +70,8 @@ import java.util.stream.Stream;
 /// ```
 ///
 /// You can call all methods from any thread. They wait for the answer of the daemon, except [#broadcastAsync],
-/// and throw a [RumorException] if the request fails. The client never repeats a request. If its connection is
-/// lost, create a new client, unless it comes from [#connect()].
+/// and throw a [RumorException] if the request fails. The client never repeats a request. After a lost
+/// connection, the next request connects again.
 ///
 /// The time limit of a wait is a deadline for the whole call, which ends at most a second later, also if the daemon
 /// hangs. [#leave] and [#purgeHistory] get two more seconds, and [#setSchema] 15. [#revert] has a limit for each step.
@@ -88,15 +86,6 @@ public final class RumorClient implements AutoCloseable {
     /// The maximum number of records in one call of [#broadcastAsync].
     public static final int MAX_RECORDS = 4096;
 
-    /// Runs the functions that applications add to futures. The pool has no limit, because a function may
-    /// block. These are not virtual threads: Java 17 does not have them, and before Java 24 a few virtual
-    /// threads that block inside `synchronized` can delay all others.
-    static final Executor CALLBACKS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "rumor-callback");
-        thread.setDaemon(true);
-        return thread;
-    });
-
     /// How long a closing consumer or watch waits until the daemon has noted the end of its process.
     private static final Duration END_TIME = Duration.ofSeconds(1);
 
@@ -106,18 +95,9 @@ public final class RumorClient implements AutoCloseable {
     /// The daemon prepares a purge before its time limit begins.
     private static final Duration PREPARATION = Duration.ofSeconds(2);
 
-    private final Address address;
-    private final ConnectOptions options;
-    private final ClientIdentity identity;
-    private final boolean reconnects;
-    private final Object connectionLock = new Object();
-    private volatile PendingRequests requests;
-
-    /// Null unless a new connection is on its way.
-    private CompletableFuture<PendingRequests> connecting;
-
-    private boolean isClosed;
-    private final Executor completions = new Completions(CALLBACKS);
+    private final Connector daemon;
+    private final ClientCaches caches;
+    private final Executor completions = new Completions(DaemonThreads.POOL);
 
     private final Object sequenceLock = new Object();
 
@@ -126,69 +106,34 @@ public final class RumorClient implements AutoCloseable {
 
     private PendingRequests connectionOfSequence;
 
-    private RumorClient(Address address, ConnectOptions options, ClientIdentity identity, boolean reconnects) {
-        this.reconnects = reconnects;
-        this.address = address;
-        this.options = options;
-        this.identity = identity;
-        this.requests = startRequests();
+    private RumorClient(Connector daemon) {
+        Library.checkProtobuf();
+        this.daemon = daemon;
+        this.caches = new ClientCaches(daemon.hasCluster() ? new RemoteCacheNode(this, daemon) : null);
     }
 
-    private Connection open() {
-        return Connection.open(address, options, identity);
-    }
-
-    private PendingRequests startRequests() {
-        Connection connection = open();
-        try {
-            connection.awaitVersions();
-        } catch (RumorException e) {
-            throw e.withoutEffect();
+    private RumorClient connected() {
+        if (daemon.hasCluster()) {
+            daemon.connect();
         }
-        return new PendingRequests(connection).start();
+        return this;
     }
 
-    private PendingRequests requests() {
-        return reconnects ? await(connection()) : requests;
+    /// Like [#connect()], but connects at the first request, so an application can start without a daemon.
+    ///
+    /// @throws IllegalArgumentException if a variable is invalid
+    public static RumorClient create() {
+        return create(System.getenv());
     }
 
-    /// @param deadline null for a call without one
-    private PendingRequests requests(CallDeadline deadline) {
-        return deadline == null || !reconnects
-                ? requests()
-                : await(deadline.limit(
-                        connection(),
-                        () -> RumorException.timedOut(ErrorCode.UNREACHABLE, address, deadline.within())));
-    }
-
-    /// Another thread connects, so that each caller can give up at its own deadline.
-    private CompletableFuture<PendingRequests> connection() {
-        synchronized (connectionLock) {
-            if (connecting == null && !isClosed && requests.isLost()) {
-                connecting = CompletableFuture.supplyAsync(this::reconnect, CALLBACKS);
-            }
-            return connecting == null ? CompletableFuture.completedFuture(requests) : connecting;
-        }
-    }
-
-    private PendingRequests reconnect() {
-        try {
-            requests.close();
-            requests = startRequests();
-            return requests;
-        } finally {
-            synchronized (connectionLock) {
-                connecting = null;
-                if (isClosed) {
-                    requests.close();
-                }
-            }
-        }
+    /// Like [#create()], with these variables instead of those of the process.
+    public static RumorClient create(Map<String, String> variables) {
+        return new RumorClient(Connector.of(Map.copyOf(Arguments.required(variables, "variables"))));
     }
 
     /// Connects to the daemon that the command `rumor` would use: the first one in `RUMOR_NODE` that answers, or
-    /// the one on this host, with the token in `RUMOR_TOKEN_FILE`. After a lost connection, the next request
-    /// connects again.
+    /// the one on this host, with the token in `RUMOR_TOKEN_FILE`. With `RUMOR_URL=none`, there is no cluster:
+    /// caches are local to this process, flags have their defaults, and each request fails.
     ///
     /// @throws RumorException if the daemon cannot be reached, is not trusted, is too old, or refuses the
     ///     credentials
@@ -199,20 +144,7 @@ public final class RumorClient implements AutoCloseable {
 
     /// Like [#connect()], with these variables instead of those of the process.
     public static RumorClient connect(Map<String, String> variables) {
-        Library.checkProtobuf();
-        var environment = new ClientEnvironment(Map.copyOf(Arguments.required(variables, "variables")), Map.of());
-        var guard = new DowngradeGuard(environment.variables(), environment::nodes);
-        var options = new ConnectOptions(
-                Duration.ofSeconds(10), environment.credentials(guard).following(environment::localDaemon));
-        RumorException last = null;
-        for (Address each : environment.nodes()) {
-            try {
-                return new RumorClient(each, options, ClientIdentity.UNNAMED, true);
-            } catch (RumorException unreachable) {
-                last = unreachable;
-            }
-        }
-        throw last;
+        return create(variables).connected();
     }
 
     /// Connects to a node that does not use encryption.
@@ -232,10 +164,10 @@ public final class RumorClient implements AutoCloseable {
 
     /// Like [#connect(Address, ConnectOptions)]. The identity applies to all reads and watches of keys.
     public static RumorClient connect(Address address, ConnectOptions options, ClientIdentity identity) {
-        Arguments.required(address, "address");
-        Arguments.required(options, "options");
-        Library.checkProtobuf();
-        return new RumorClient(address, options, Arguments.required(identity, "identity"), false);
+        List<Address> only = List.of(Arguments.required(address, "address"));
+        return new RumorClient(new Connector(
+                        () -> only, Arguments.required(options, "options"), Arguments.required(identity, "identity")))
+                .connected();
     }
 
     /// Broadcasts one record and waits until the daemon has stored it.
@@ -283,7 +215,11 @@ public final class RumorClient implements AutoCloseable {
         Arguments.allRequired(payloads, "payloads");
         ClientRequest.Builder request = broadcastRequest(topic, payloads, wait);
         CallDeadline deadline = deadline(wait);
-        return send(requests(deadline), request, wait, deadline);
+        try {
+            return send(daemon.requests(deadline), request, wait, deadline);
+        } catch (RumorException unreachable) {
+            return CompletableFuture.failedFuture(unreachable);
+        }
     }
 
     /// Like [#broadcastAsync(String, List, Wait)], but after one call of this method has failed, all later ones of
@@ -295,7 +231,7 @@ public final class RumorClient implements AutoCloseable {
         CallDeadline deadline = deadline(wait);
         synchronized (sequenceLock) {
             try {
-                PendingRequests connection = requests(deadline);
+                PendingRequests connection = daemon.requests(deadline);
                 awaitTurnInSequence(connection);
                 connectionOfSequence = connection;
                 lastInSequence = send(connection, request, wait, deadline);
@@ -397,7 +333,7 @@ public final class RumorClient implements AutoCloseable {
 
     private RecordReader startReader(ReadOptions read) {
         Arguments.required(read, "options");
-        return RecordReader.start(open(), read, false, new ContactChanges(), TrustedOrigins.ANY);
+        return RecordReader.start(daemon.open(), read, false, new ContactChanges(), TrustedOrigins.ANY);
     }
 
     /// Reads the stored records like [#read], and then new records in the order in which they arrive at the
@@ -417,12 +353,29 @@ public final class RumorClient implements AutoCloseable {
     ///
     /// @param others other daemons of the same cluster
     public Subscription subscribe(ReadOptions options, Address... others) {
-        return Subscription.open(options, nodes(others), this.options, message -> {});
+        return Subscription.open(options, nodes(others), daemon.options, message -> {});
     }
 
     private List<Address> nodes(Address[] others) {
         List<Address> more = Arguments.allRequired(Arrays.asList(Arguments.required(others, "others")), "others");
-        return Stream.concat(Stream.of(address), more.stream()).toList();
+        return Stream.concat(Stream.of(daemon.address()), more.stream()).toList();
+    }
+
+    // --- caches
+
+    /// Like [#cache(String, CacheOptions)], with the [default options][CacheOptions#defaults].
+    public <V> Cache<V> cache(String name) {
+        return cache(name, CacheOptions.defaults());
+    }
+
+    /// Returns the cache with this name. The call makes no request: the cache connects in the background, and loads
+    /// each value until then. The same name gives the same cache.
+    ///
+    /// @param name as that of a consumer. Reading needs the right `read cache.NAME`, and purging `write cache.NAME`
+    /// @throws IllegalArgumentException if the name is invalid, or if the cache exists with other options
+    /// @throws IllegalStateException if the application lacks the library Caffeine
+    public <V> Cache<V> cache(String name, CacheOptions options) {
+        return caches.get(name, options);
     }
 
     // --- consumers
@@ -439,7 +392,7 @@ public final class RumorClient implements AutoCloseable {
         ClientProcess process =
                 ClientProcess.create("", Arguments.required(options, "options").isTemporary());
         return new RemoteConsumer(
-                options, process, TrustedOrigins.ANY, address, this.options, log, () -> endProcess(process));
+                options, process, TrustedOrigins.ANY, daemon.address(), daemon.options, log, () -> endProcess(process));
     }
 
     /// Runs a consumer on a thread of its own, and acknowledges each record after its function has returned. If
@@ -467,15 +420,12 @@ public final class RumorClient implements AutoCloseable {
     /// The caller ends the process.
     RemoteConsumer consume(
             ConsumerOptions options, ClientProcess process, TrustedOrigins origins, Consumer<String> log) {
-        return new RemoteConsumer(options, process, origins, address, this.options, log, () -> {});
+        return new RemoteConsumer(options, process, origins, daemon.address(), daemon.options, log, () -> {});
     }
 
-    /// Needs a connection of its own, because this client can be closed or busy. If the request does not arrive, the
-    /// process counts until its lease has expired.
+    /// If the request does not arrive, the process counts until its lease has expired.
     private void endProcess(ClientProcess process) {
-        ClientRequest.Builder request = ClientRequest.newBuilder();
-        request.getEndProcessBuilder().setProcess(process.id());
-        DaemonThreads.tryFor(END_TIME, "rumor-end", () -> PendingRequests.sendAlone(address, options, request));
+        DaemonThreads.tryFor(END_TIME, "rumor-end", () -> daemon.end(process));
     }
 
     /// Broadcasts one record, and waits until each consumer of its topic has handled it, or cannot handle it any more.
@@ -701,7 +651,7 @@ public final class RumorClient implements AutoCloseable {
     /// Returns the value that the daemon has for this key. It answers from its own memory, even if it is
     /// disconnected from all other nodes.
     public Optional<KeyValue> get(String key) {
-        return get(key, "", options.timeout());
+        return get(key, "", daemon.options.timeout());
     }
 
     /// Like [#get(String)], but first waits until the daemon has received all changes up to a cursor. Use this to
@@ -778,13 +728,13 @@ public final class RumorClient implements AutoCloseable {
     public BackupSummary backup(OutputStream file, BiConsumer<Integer, Integer> progress) throws IOException {
         Arguments.required(file, "file");
         Arguments.required(progress, "progress");
-        try (Connection connection = open()) {
+        try (Connection connection = daemon.open()) {
             return new BackupDownload(connection).copyTo(file, progress);
         }
     }
 
     private void forEach(WatchRequest.Builder request, Consumer<? super KeyValue> action) {
-        try (KeyReader reader = KeyReader.start(open(), request)) {
+        try (KeyReader reader = KeyReader.start(daemon.open(), request)) {
             while (reader.hasNext()) {
                 if (reader.next() instanceof KeyEvent.Changed changed) {
                     action.accept(changed.value());
@@ -812,7 +762,7 @@ public final class RumorClient implements AutoCloseable {
     ///     values
     /// @param others other daemons of the same cluster
     public KeyWatch watch(String prefix, String cursor, Address... others) {
-        return KeyWatch.open(prefix, cursor, nodes(others), options, identity, message -> {});
+        return KeyWatch.open(prefix, cursor, nodes(others), daemon.options, daemon.identity, message -> {});
     }
 
     /// Keeps the values of a prefix in memory, and returns when it has them. The watch is a temporary job, so
@@ -828,10 +778,10 @@ public final class RumorClient implements AutoCloseable {
         return ValueWatch.start(
                 prefix,
                 name,
-                log -> new RemoteKeySource(prefix, name, List.of(), process, address, options, identity, log),
+                log -> new RemoteKeySource(prefix, name, List.of(), process, daemon, log),
                 () -> endProcess(process),
                 onChange,
-                options.timeout());
+                daemon.options.timeout());
     }
 
     /// Like [#watchValues(String, String, Consumer)], and accepts all values.
@@ -885,7 +835,7 @@ public final class RumorClient implements AutoCloseable {
         Arguments.required(progress, "progress");
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setRevert(HistoryMessages.toProtobuf(revert, message, wait).setDryRun(isDryRun));
-        CompletableFuture<ClientReply> answer = requests()
+        CompletableFuture<ClientReply> answer = daemon.requests(null)
                 .follow(request, wait.within(), step -> progress.accept(new RevertProgress(step.getRevertProgress())));
         ClientReply reply = Connection.checkReply(await(answer), AnsweredCase.REVERT);
         return HistoryMessages.fromProtobuf(reply.getRevert(), wait);
@@ -974,7 +924,7 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private <T> List<T> catalog(CatalogRequest.Builder request, Function<CatalogReply, List<T>> decode) {
-        try (CatalogReader reader = new CatalogReader(open(), request)) {
+        try (CatalogReader reader = new CatalogReader(daemon.open(), request)) {
             return reader.next(decode);
         }
     }
@@ -983,7 +933,7 @@ public final class RumorClient implements AutoCloseable {
     ///
     /// @param others other daemons of the same cluster
     public ServiceWatch watchService(String service, Address... others) {
-        return ServiceWatch.open(service, nodes(others), options, message -> {});
+        return ServiceWatch.open(service, nodes(others), daemon.options, message -> {});
     }
 
     // --- rollouts
@@ -1059,7 +1009,8 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private RolloutClient rolloutClient() {
-        return new RolloutClient(address, (request, extraTime) -> request(request, extraTime, AnsweredCase.ROLLOUT));
+        return new RolloutClient(
+                daemon.address(), (request, extraTime) -> request(request, extraTime, AnsweredCase.ROLLOUT));
     }
 
     // --- users and rules
@@ -1120,7 +1071,7 @@ public final class RumorClient implements AutoCloseable {
     /// Grants, lists and revokes access. This needs the right `admin`.
     public AccessClient access() {
         return new AccessClient(
-                options.credentials(),
+                daemon.options.credentials(),
                 access -> clusterRequest(ClientRequest.newBuilder().setAccess(access), AnsweredCase.ACCESS)
                         .getAccess());
     }
@@ -1162,7 +1113,7 @@ public final class RumorClient implements AutoCloseable {
 
     /// The name and the tags in the settings of the daemon. Needs no right.
     public LocalHost localHost() {
-        return requests().host();
+        return daemon.requests(null).host();
     }
 
     public Status status() {
@@ -1211,7 +1162,7 @@ public final class RumorClient implements AutoCloseable {
     public boolean evict(String name, boolean force) {
         Arguments.required(name, "name");
         EvictRequest.Builder evict = EvictRequest.newBuilder().setName(name).setForce(force);
-        Credentials credentials = options.credentials();
+        Credentials credentials = daemon.options.credentials();
         if (credentials != null && !credentials.isLocal()) {
             credentials.load().tokens().forEach(token -> evict.setApproval(approve(token, name)));
         }
@@ -1238,7 +1189,7 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private ClientReply request(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {
-        return Connection.checkReply(await(requests().call(request, extraTime)), expected);
+        return Connection.checkReply(await(daemon.requests(null).call(request, extraTime)), expected);
     }
 
     private ClientReply request(ClientRequest.Builder request, Wait wait, AnsweredCase expected) {
@@ -1249,7 +1200,7 @@ public final class RumorClient implements AutoCloseable {
 
     private ClientReply requestWithin(ClientRequest.Builder request, Duration within, AnsweredCase expected) {
         CallDeadline deadline = CallDeadline.after(within);
-        return Connection.checkReply(await(requests(deadline).send(request, deadline)), expected);
+        return Connection.checkReply(await(daemon.requests(deadline).send(request, deadline)), expected);
     }
 
     /// Null for [Wait#local], which has no time limit.
@@ -1257,7 +1208,7 @@ public final class RumorClient implements AutoCloseable {
         return wait.isLocal() ? null : CallDeadline.after(wait.within());
     }
 
-    private static <T> T await(CompletableFuture<T> result) {
+    static <T> T await(CompletableFuture<T> result) {
         try {
             return result.get();
         } catch (ExecutionException e) {
@@ -1271,12 +1222,11 @@ public final class RumorClient implements AutoCloseable {
         }
     }
 
-    /// Closes the connection. It is unknown whether broadcasts without an acknowledgement were stored.
+    /// Closes the caches, the flags and the connection. It tries for a second to store the queued purges. It is unknown
+    /// whether broadcasts without an acknowledgement were stored.
     @Override
     public void close() {
-        synchronized (connectionLock) {
-            isClosed = true;
-        }
-        requests.close();
+        caches.close();
+        daemon.close();
     }
 }

@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.internal.DaemonThreads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ class CompletionsTest {
 
     @Test
     void eachOfManyRealThreadsCanWaitForTheNextFuture() {
-        Executor real = new Completions(RumorClient.CALLBACKS);
+        Executor real = new Completions(DaemonThreads.POOL);
         List<CompletableFuture<Integer>> all = IntStream.range(0, 50)
                 .mapToObj(k -> new CompletableFuture<Integer>())
                 .toList();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.wire.Release;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.time.Duration;
@@ -77,7 +78,7 @@ class HungDaemonTest {
                             () -> client.purgeHistory("a", WAIT, false),
                             () -> client.leave(WITHIN))
                     .map(call -> CompletableFuture.runAsync(
-                            () -> assertTimesOut(ErrorCode.OUTCOME_UNKNOWN, call), RumorClient.CALLBACKS))
+                            () -> assertTimesOut(ErrorCode.OUTCOME_UNKNOWN, call), DaemonThreads.POOL))
                     .toList()
                     .forEach(CompletableFuture::join);
 

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -268,13 +269,13 @@ class RumorClientTest {
     }
 
     @Test
-    void aRefusalOfTheConnectionFailsAllRequests() {
+    void aRefusalOfTheConnectionFailsItsRequests() {
         daemon.on(STATUS, (request, connection) -> {
             connection.reply(request.toBuilder().setId(0).build(), failure("this client is too old", 0));
         });
         try (RumorClient client = connect(LONG_TIMEOUT)) {
             assertThat(failureOf(client::status)).hasMessage("this client is too old");
-            assertThat(failureOf(client::members)).hasMessage("this client is too old");
+            assertThat(client.broadcast("", bytes("x")).number()).isEqualTo(1);
         }
     }
 
@@ -289,16 +290,21 @@ class RumorClientTest {
     }
 
     @Test
-    void aLostConnectionFailsPendingAndLaterRequests() {
-        daemon.on(BROADCAST, (request, connection) -> connection.close());
+    void aLostConnectionFailsItsRequestsAndRepeatsNone() {
+        List<String> received = new CopyOnWriteArrayList<>();
+        daemon.on(BROADCAST, (request, connection) -> {
+            request.getBroadcast().getRecordsList().forEach(each -> received.add(each.getTopic()));
+            connection.close();
+        });
         try (RumorClient client = connect(LONG_TIMEOUT)) {
             List<CompletableFuture<Acknowledgement>> answers = IntStream.range(0, 50)
-                    .mapToObj(k -> client.broadcastAsync("", List.of(bytes("x"))))
+                    .mapToObj(k -> client.broadcastAsync("t" + k, List.of(bytes("x"))))
                     .toList();
             for (CompletableFuture<Acknowledgement> each : answers) {
                 assertThat(failureOf(() -> throwCause(each)).kind()).isEqualTo(Kind.UNREACHABLE);
             }
-            assertThat(failureOf(client::status).kind()).isEqualTo(Kind.UNREACHABLE);
+            assertThat(client.status().health().synchronised()).isTrue();
+            assertThat(received).isNotEmpty().doesNotHaveDuplicates();
         }
     }
 

@@ -4,7 +4,6 @@ import dev.rumor.client.internal.DaemonThreads;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -17,9 +16,10 @@ public final class StreamLease {
     private static final int RENEWAL_SECONDS = 2;
 
     private final LongSupplier clock;
-    private final AtomicLong untilMillis = new AtomicLong(Long.MIN_VALUE);
     private final CountDownLatch answered = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile long untilMillis = Long.MIN_VALUE;
+    private Runnable onBeginning = () -> {};
 
     public StreamLease() {
         this(ProcessClock.SYSTEM::millis);
@@ -41,13 +41,27 @@ public final class StreamLease {
     }
 
     /// @param until empty after a refusal, which leaves an earlier lease valid
-    public void answered(OptionalLong until) {
-        until.ifPresent(millis -> untilMillis.accumulateAndGet(millis, Math::max));
+    public synchronized void answered(OptionalLong until) {
+        long now = clock.getAsLong();
+        if (ended.getCount() > 0 && until.orElse(now) > Math.max(now, untilMillis)) {
+            if (now >= untilMillis) {
+                onBeginning.run();
+            }
+            untilMillis = until.getAsLong();
+        }
         answered.countDown();
     }
 
+    /// The listener runs before the lease becomes valid, at first and after each lapse, and at once if it is valid now.
+    public synchronized void whenBeginning(Runnable listener) {
+        onBeginning = listener;
+        if (isValid()) {
+            listener.run();
+        }
+    }
+
     public boolean isValid() {
-        return ended.getCount() > 0 && clock.getAsLong() < untilMillis.get();
+        return ended.getCount() > 0 && clock.getAsLong() < untilMillis;
     }
 
     /// Waits for at most a second, because a program also starts without a lease.
@@ -56,7 +70,7 @@ public final class StreamLease {
     }
 
     /// The stream has ended. Later answers have no effect.
-    public void end() {
+    public synchronized void end() {
         ended.countDown();
         answered.countDown();
     }

@@ -57,6 +57,12 @@ public record ClientEnvironment(Map<String, String> variables, Map<String, Strin
         return ACCESS.localCredentials(() -> LocalTokens.find(variables), guard);
     }
 
+    /// Whether the variable of the HTTP clients selects the mode for laptops and tests.
+    public boolean hasNoCluster() {
+        return UserText.value(UserText.withoutComment(variables.getOrDefault("RUMOR_URL", "")))
+                .equals("none");
+    }
+
     /// Contains at least one address.
     ///
     /// @throws IllegalArgumentException with a sentence for the user

@@ -4,6 +4,7 @@ import dev.rumor.client.AccessEntry;
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Author;
+import dev.rumor.client.CacheStats;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
@@ -51,6 +52,9 @@ public final class Contents {
     }
 
     public record OfHandling(RecordId id, List<ConsumerResult> consumers) implements Of<Handling> {}
+
+    public record OfCacheStats(long hits, long misses, long bypassed, long unconfirmed, long size)
+            implements Of<CacheStats> {}
 
     public record OfAcknowledgement(RecordId first, int count, boolean reached, Optional<Receipts> receipts)
             implements Of<Acknowledgement> {}

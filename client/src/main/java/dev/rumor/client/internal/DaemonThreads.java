@@ -2,6 +2,8 @@ package dev.rumor.client.internal;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
@@ -9,6 +11,11 @@ import org.jspecify.annotations.NullMarked;
 /// Threads that do not keep a program running. Java 17 has no builder for them.
 @NullMarked
 public final class DaemonThreads {
+
+    /// Runs the tasks of the client, and the functions that applications add to futures. The pool has no limit, because
+    /// a function may block. These are not virtual threads: Java 17 does not have them, and before Java 24 a few
+    /// virtual threads that block inside `synchronized` can delay all others.
+    public static final Executor POOL = Executors.newCachedThreadPool(named("rumor-callback"));
 
     private DaemonThreads() {}
 

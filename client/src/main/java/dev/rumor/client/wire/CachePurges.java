@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.RumorClient;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,13 +31,17 @@ public final class CachePurges {
     /// Returns [#CLEAR] for keys that one batch cannot name, because a cache may always forget more.
     ///
     /// @throws IllegalArgumentException if there is no key
-    public static List<String> limit(List<String> keys) {
+    public static List<String> limit(Collection<String> keys) {
         if (keys.isEmpty()) {
             throw new IllegalArgumentException("a purge needs a key");
         }
-        boolean fits = keys.size() <= RumorClient.MAX_RECORDS
-                && keys.stream().mapToLong(String::length).sum() <= MAX_CHARACTERS
+        boolean fits = fits(keys.size(), keys.stream().mapToLong(String::length).sum())
                 && keys.stream().allMatch(UTF_8.newEncoder()::canEncode);
         return fits && !keys.contains("") ? List.copyOf(keys) : CLEAR;
+    }
+
+    /// Whether one batch can have this many keys, with this length together.
+    public static boolean fits(int keys, long characters) {
+        return keys <= RumorClient.MAX_RECORDS && characters <= MAX_CHARACTERS;
     }
 }

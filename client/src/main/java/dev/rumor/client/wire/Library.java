@@ -94,7 +94,7 @@ public record Library(String artifact, String version) {
         }
     }
 
-    /// Checks the only library of the client.
+    /// Checks the only library that each client needs.
     ///
     /// @throws IllegalStateException if the generated classes of Rumor cannot work with its version
     public static void checkProtobuf() {
@@ -102,6 +102,18 @@ public record Library(String artifact, String version) {
         if (found.isPresent()) {
             // The first releases of version 4 lack the superclasses of code that was generated for version 3.
             found.get().requireAtLeast(found.get().isBefore("4") ? "3.25" : "4.27.4");
+        }
+    }
+
+    /// @throws IllegalStateException if the application lacks the optional library of the caches
+    public static void checkCaffeine() {
+        try {
+            Class.forName("com.github.benmanes.caffeine.cache.Caffeine");
+        } catch (ClassNotFoundException missing) {
+            throw new IllegalStateException(
+                    "Rumor needs Caffeine for caches; add com.github.ben-manes.caffeine:caffeine to the build of the"
+                            + " application",
+                    missing);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.caches.CacheNode;
 import dev.rumor.client.consumers.Acknowledger;
 import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 /// A consumer of the application that contains the node. The node prepares one batch while the application handles the
 /// previous one.
 @NullMarked
-final class EmbeddedConsumer implements CallbackConsumer.RecordSource {
+final class EmbeddedConsumer implements CallbackConsumer.RecordSource, CacheNode.Link {
 
     private record Link(ConsumerStream stream, Acknowledger acknowledger, StreamLease lease) {
 
@@ -52,6 +53,7 @@ final class EmbeddedConsumer implements CallbackConsumer.RecordSource {
     private CompletableFuture<RecordBatch> nextBatch;
     private Iterator<ReadEvent> events = Collections.emptyIterator();
     private volatile boolean isClosed;
+    private boolean reopens = true;
 
     EmbeddedConsumer(EmbeddedSession session, ConsumerOptions options, ClientProcess process, Runnable afterClose) {
         this.session = session;
@@ -127,7 +129,7 @@ final class EmbeddedConsumer implements CallbackConsumer.RecordSource {
         events = Collections.emptyIterator();
         if (isClosed || reason.code() == ErrorCode.STOPPED) {
             isClosed = true;
-        } else if (reason.code() == ErrorCode.CONDITION_FAILED) {
+        } else if (reason.code() == ErrorCode.CONDITION_FAILED || !reopens) {
             throw Rumor.translate(reason);
         } else {
             link = open(true);
@@ -135,6 +137,16 @@ final class EmbeddedConsumer implements CallbackConsumer.RecordSource {
             if (isClosed) {
                 link.close();
             }
+        }
+    }
+
+    @Override
+    public void forEach(Consumer<ReadEvent> handler) {
+        reopens = false;
+        while (hasNext()) {
+            ReadEvent event = nextWithSuffix();
+            handler.accept(event);
+            acknowledge(event);
         }
     }
 

@@ -3,11 +3,14 @@ package dev.rumor.node;
 import dev.rumor.api.Callbacks;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.Handling;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RunningConsumer;
 import dev.rumor.client.WatchedValues;
+import dev.rumor.client.caches.CacheNode;
+import dev.rumor.client.caches.ClientCaches;
 import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.StreamLease;
@@ -19,15 +22,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Starts and ends the processes of the consumers and named watches of the application that contains the node.
+/// Starts and ends the processes of the consumers, caches and named watches of the application that contains the node.
 @NullMarked
-final class EmbeddedPrograms {
+final class EmbeddedPrograms implements CacheNode {
 
     private static final Duration START_TIME = Duration.ofSeconds(10);
     private static final int CLOSE_SECONDS = 1;
 
+    final ClientCaches caches = new ClientCaches(this);
     private final EmbeddedSession session;
 
     /// Closes each process that uses leases.
@@ -71,15 +76,26 @@ final class EmbeddedPrograms {
         session.consumers().renew(process.id(), timeMillis).thenAccept(answer -> lease.answered(answer.untilMillis()));
     }
 
+    @Override
+    public Link open(ConsumerOptions options, ClientProcess process) {
+        return new EmbeddedConsumer(session, options, process, () -> {});
+    }
+
+    @Override
+    public Handling purge(String cache, List<String> keys, Duration within) {
+        return Rumor.await(session.consumers().purge(cache, keys, within));
+    }
+
     /// Does not wait, because the node handles this request before any later one of the application.
-    private void end(ClientProcess process) {
+    @Override
+    public void end(ClientProcess process) {
         closers.remove(process);
         session.consumers().endProcess(process.id());
     }
 
     /// Call this before the node stops, because waits can succeed without a node that has left. The future never fails.
     CompletableFuture<?> giveUpLeases() {
-        return CompletableFuture.allOf(closers.values().stream()
+        return CompletableFuture.allOf(Stream.concat(closers.values().stream(), Stream.of(caches::close))
                         .map(close -> CompletableFuture.runAsync(close, Callbacks::startThread))
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((_, _) -> true)

@@ -10,6 +10,8 @@ import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
+import dev.rumor.client.Cache;
+import dev.rumor.client.CacheOptions;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
@@ -93,6 +95,7 @@ public final class Rumor implements AutoCloseable {
         this.node = node;
         this.session = node.session();
         this.programs = new EmbeddedPrograms(session);
+        node.ended().whenComplete((done, failure) -> programs.giveUpLeases());
     }
 
     /// Starts a node. You can broadcast immediately: the records wait in memory until the node is ready.
@@ -272,6 +275,18 @@ public final class Rumor implements AutoCloseable {
                         session.callbacks(),
                         listener)
                 .of(session);
+    }
+
+    // --- caches
+
+    /// See [dev.rumor.client.RumorClient#cache(String)].
+    public <V> Cache<V> cache(String name) {
+        return cache(name, CacheOptions.defaults());
+    }
+
+    /// See [dev.rumor.client.RumorClient#cache(String, CacheOptions)]. When the node has stopped, each read loads.
+    public <V> Cache<V> cache(String name, CacheOptions options) {
+        return programs.caches.get(name, options);
     }
 
     // --- consumers

@@ -1,0 +1,115 @@
+package dev.rumor.client.caches;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.rumor.client.CacheOptions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The values and the running loads of a cache. A clear replaces this object, which overtakes all its loads. A hit
+/// needs no lock, and no load runs with one.
+@NullMarked
+final class CacheEntries<V extends @Nullable Object> {
+
+    /// Whether a thread runs a shared load of any cache.
+    private static final ThreadLocal<Boolean> IS_LOADING = ThreadLocal.withInitial(() -> false);
+
+    private final Cache<String, Lookup<V>> values;
+
+    /// The loads that no purge has overtaken. The result returns the value or throws the exception.
+    private final Map<String, CompletableFuture<Supplier<V>>> loads = new HashMap<>();
+
+    /// Counts the purges by the hash of their key, so that a [#miss] needs no entry. The length is a prime.
+    private final int[] purges = new int[1_021];
+
+    CacheEntries(CacheOptions options) {
+        values = Caffeine.newBuilder()
+                .maximumSize(options.maxEntries())
+                .expireAfterWrite(options.ttl())
+                .build();
+    }
+
+    @Nullable
+    Lookup<V> find(String key) {
+        return values.getIfPresent(key);
+    }
+
+    V load(String key, Function<? super String, ? extends V> load) {
+        CompletableFuture<Supplier<V>> own = new CompletableFuture<>();
+        CompletableFuture<Supplier<V>> running;
+        synchronized (this) {
+            Lookup<V> filled = find(key);
+            if (filled != null) {
+                return filled.value();
+            }
+            running = loads.putIfAbsent(key, own);
+        }
+        if (running == null) {
+            return run(key, load, own);
+        }
+        // The running load can itself wait for a load of this thread.
+        return IS_LOADING.get() ? load.apply(key) : running.join().get();
+    }
+
+    private V run(String key, Function<? super String, ? extends V> load, CompletableFuture<Supplier<V>> own) {
+        boolean isNested = IS_LOADING.get();
+        IS_LOADING.set(true);
+        try {
+            V value = load.apply(key);
+            synchronized (this) {
+                if (loads.remove(key, own)) {
+                    values.put(key, new Lookup.Hit<>(value));
+                }
+            }
+            own.complete(() -> value);
+            return value;
+        } catch (Throwable thrown) {
+            synchronized (this) {
+                loads.remove(key, own);
+            }
+            own.complete(() -> {
+                throw thrown;
+            });
+            throw thrown;
+        } finally {
+            IS_LOADING.set(isNested);
+        }
+    }
+
+    synchronized Lookup<V> miss(String key) {
+        int before = purges[slot(key)];
+        return new Lookup<>() {
+            private boolean isFilled;
+
+            @Override
+            public void fill(V value) {
+                synchronized (CacheEntries.this) {
+                    if (!isFilled && purges[slot(key)] == before) {
+                        values.put(key, new Lookup.Hit<>(value));
+                    }
+                    isFilled = true;
+                }
+            }
+        };
+    }
+
+    synchronized void purge(String key) {
+        purges[slot(key)]++;
+        loads.remove(key);
+        values.invalidate(key);
+    }
+
+    private int slot(String key) {
+        return Math.floorMod(key.hashCode(), purges.length);
+    }
+
+    long size() {
+        values.cleanUp();
+        return values.estimatedSize();
+    }
+}
