@@ -6,7 +6,7 @@ const { now } = require('./lease.js');
 const { asRumorError } = require('./results.js');
 
 /** @import { RumorError } from './results.js' */
-/** @typedef {{ outcome: string, reason: string } | undefined} Failure */
+/** @typedef {{ outcome: string, reason: string, key?: string[] } | undefined} Failure */
 
 const MAX_IDS = 1000;
 const SIGN_OF_LIFE_MS = 2000;
@@ -26,7 +26,7 @@ class Acks {
   #timer = setTimeout(() => {
     this.#isSignDue = true;
     this.sending ??= this.#sendAll();
-  }, SIGN_OF_LIFE_MS);
+  }, SIGN_OF_LIFE_MS).unref();
 
   /**
    * @param {(body: string, failure: Failure, time?: number) => Promise<unknown>} send

@@ -6,11 +6,14 @@
 'use strict';
 
 const { isUtf8 } = process.getBuiltinModule('node:buffer');
-const { inspect } = process.getBuiltinModule('node:util');
+const { Caches } = require('./caches.js');
+const { checkSignal, duration, text } = require('./checks.js');
 const { consume } = require('./consumer.js');
+const { flags } = require('./flags.js');
 const { GRACE_MS, Http, target } = require('./http.js');
-const { content, handled, notText, RumorError, stored, WaitError } = require('./results.js');
+const { content, handled, notText, parseAnswer, RumorError, stored, WaitError } = require('./results.js');
 const { Settings } = require('./settings.js');
+const { keepAlive } = require('./waits.js');
 const { watch } = require('./watch.js');
 
 /** @import { Data, Options, Rumor as Api, WaitOptions } from './types.js' */
@@ -19,13 +22,15 @@ const { watch } = require('./watch.js');
 class Rumor {
   /** @type {import('./stream.js').Context} */
   #context;
+  #caches;
 
   /** @param {Options} options */
   constructor(options = {}) {
     if (typeof options !== 'object' || options instanceof URL)
       throw new TypeError('pass options, as in new Rumor({ url })');
     const { timeout = 10_000, logger = console } = options;
-    this.#context = { http: new Http(new Settings(options), checked('timeout', timeout)), logger, streams: new Set() };
+    this.#context = { http: new Http(new Settings(options), duration('timeout', timeout)), logger, streams: new Set() };
+    this.#caches = new Caches(this.#context);
   }
 
   /** @type {Api['broadcast']} */
@@ -54,10 +59,10 @@ class Rumor {
     return this.#writeKey('DELETE', key, undefined, options);
   }
 
-  /** @param {string} key @param {{ binary?: boolean }} options @returns {Promise<any>} */
-  async get(key, { binary } = {}) {
+  /** @param {string} key @param {import('./types.js').ReadOptions<boolean>} options @returns {Promise<any>} */
+  async get(key, { binary, signal } = {}) {
     try {
-      const { data } = await this.#context.http.ifOpen().request('GET', target(keyPath(key)));
+      const data = await this.#request('GET', target(keyPath(key)), undefined, { signal });
       if (!binary && !isUtf8(data)) throw notText(key);
       return binary ? data : data.toString();
     } catch (error) {
@@ -67,10 +72,10 @@ class Rumor {
   }
 
   /** @type {Api['list']} */
-  async list(prefix = '', { binary } = {}) {
-    const { data } = await this.#context.http
-      .ifOpen()
-      .request('GET', target('/v1/keys', { prefix: text('a prefix', prefix) }));
+  async list(prefix = '', { binary, signal } = {}) {
+    const data = await this.#request('GET', target('/v1/keys', { prefix: text('a prefix', prefix) }), undefined, {
+      signal,
+    });
     const lines = data.toString().split('\n').filter(Boolean);
     return new Map(lines.map(line => JSON.parse(line)).map(line => [line.key, content(line, 'value', !!binary)]));
   }
@@ -90,52 +95,52 @@ class Rumor {
     return watch(this.#context, text('a prefix', prefix), options);
   }
 
+  /** @type {Api['cache']} */
+  cache(name, options = {}) {
+    return this.#caches.get(name, options);
+  }
+
+  /** @param {string} prefix @param {import('./types.js').FlagsOptions<any>} options @returns {Promise<any>} */
+  async flags(prefix, options) {
+    return flags(this.#context, text('a prefix', prefix), { ...options });
+  }
+
   async close() {
-    await Promise.all([...this.#context.streams].map(each => each.close()));
+    await Promise.all([this.#caches.close(), ...[...this.#context.streams].map(each => each.close())]);
     this.#context.http.close();
   }
 
+  [Symbol.asyncDispose]() {
+    return this.close();
+  }
+
   /** @param {string} method @param {string} path @param {Data | undefined} body @param {WaitOptions} options */
-  async #write(method, path, body, { wait, within }, more = {}) {
+  async #write(method, path, body, { wait, within, signal }, more = {}) {
     const waits = wait !== undefined || within !== undefined;
     const deadline = waits ? deadlineOf(within ?? 5000) : Infinity;
-    const answer = await this.#json(method, target(path, { wait, ...more }), body, deadline, waits);
+    const answer = parseAnswer(
+      await this.#request(method, target(path, { wait, ...more }), body, { deadline, waits, signal }),
+    );
     return wait === 'handled' ? handled(answer) : stored(answer);
   }
 
   /** @param {string} method @param {string} key @param {Data | undefined} value @param {WaitOptions} options */
   async #writeKey(method, key, value, options) {
     if (options.wait !== 'handled') return this.#write(method, keyPath(key), value, options);
-    const deadline = deadlineOf(options.within ?? 60_000);
-    const { id } = stored(await this.#json(method, target(keyPath(key)), value, deadline, false));
-    const answer = await this.#json('GET', target(`/v1/handling/${id}`), undefined, deadline, true).catch(error => {
-      throw new WaitError(`${id} is stored, but its wait has failed: ${error.message}`, id);
+    const limits = { deadline: deadlineOf(options.within ?? 60_000), signal: options.signal };
+    const { id } = stored(parseAnswer(await this.#request(method, target(keyPath(key)), value, limits)));
+    const waiting = this.#request('GET', target(`/v1/handling/${id}`), undefined, { ...limits, waits: true });
+    const answer = await waiting.then(parseAnswer).catch(error => {
+      throw new WaitError(`${id} is stored, but its wait has failed: ${error?.message ?? error}`, id);
     });
     return handled(answer);
   }
 
-  /**
-   * @param {string} method @param {string} url @param {Data | undefined} body
-   * @param {number} deadline @param {boolean} waits
-   */
-  async #json(method, url, body, deadline, waits) {
-    const { data } = await this.#context.http.ifOpen().request(method, url, body, deadline, waits);
-    try {
-      const answer = JSON.parse(data.toString());
-      if (answer.id) return answer;
-    } catch {
-      // The error below applies to each other body.
-    }
-    throw new RumorError(`${inspect(data.toString('utf8', 0, 80))} is no answer of a daemon`, 'outcome_unknown');
+  /** @param {string} method @param {string} url @param {Data | undefined} body @param {import('./http.js').Limits} limits */
+  async #request(method, url, body, limits) {
+    checkSignal(limits.signal);
+    return (await keepAlive(this.#context.http.ifOpen().request(method, url, body, limits))).data;
   }
-}
-
-/** UTF-8 would replace a lone surrogate silently. @param {string} name @param {unknown} value */
-function text(name, value) {
-  if (typeof value === 'string' && value.isWellFormed()) return value;
-  throw new TypeError(
-    `${name} must be a string without lone surrogates, not ${inspect(value, { maxStringLength: 80 })}`,
-  );
 }
 
 /** @param {Data} value */
@@ -145,12 +150,6 @@ const data = value => (value instanceof Uint8Array ? value : text('a payload or 
 const keyPath = key => `/v1/keys/${text('a key', key)}`;
 
 /** @param {number} within */
-const deadlineOf = within => performance.now() + checked('within', within) + GRACE_MS;
-
-/** @param {string} name @param {number} ms */
-function checked(name, ms) {
-  if (typeof ms === 'number' && ms >= 1 && ms <= 86_400_000) return Math.round(ms);
-  throw new RangeError(`${name} must be 1 to 86400000 milliseconds, not ${inspect(ms)}`);
-}
+const deadlineOf = within => performance.now() + duration('within', within) + GRACE_MS;
 
 module.exports = { Rumor, RumorError, WaitError };

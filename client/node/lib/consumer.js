@@ -4,8 +4,9 @@
 
 const { setTimeout } = process.getBuiltinModule('node:timers/promises');
 const { inspect } = process.getBuiltinModule('node:util');
+const { checkCallback } = require('./checks.js');
 const { content, printable, RumorError } = require('./results.js');
-const { checkCallback, describe, Handle, Stream } = require('./stream.js');
+const { describe, Handle, Stream } = require('./stream.js');
 
 /**
  * @import { Acks } from './acks.js'
@@ -24,7 +25,7 @@ const MAX_PAUSE_MS = 60_000;
  * @param {ConsumeOptions<boolean>} options
  * @returns {Promise<Consumer>}
  */
-async function consume(context, topics, callback, { name, onGap, durable = false, binary = false }) {
+async function consume(context, topics, callback, { name, onGap, durable = false, binary = false, signal }) {
   checkCallback('the callback', callback);
   checkCallback('onGap', onGap);
   if (typeof name !== 'string' || !topics.length)
@@ -36,6 +37,7 @@ async function consume(context, topics, callback, { name, onGap, durable = false
 
   const stream = new Stream(context, {
     label,
+    signal,
     path: `/v1/consumers/${name}`,
     /** @returns {Promise<import('node:http').IncomingMessage>} */
     open(connection) {

@@ -5,20 +5,22 @@
 const { workerData } = process.getBuiltinModule('node:worker_threads');
 const { BRIEF_MS, Http } = require('./http.js');
 const { Settings } = require('./settings.js');
+const { keepAlive } = require('./waits.js');
 
-/** @type {{ endings: import('./exit.js').Ending[], done: Int32Array }} */
-const { endings, done } = workerData;
+/** @type {{ requests: { copy: ReturnType<Settings['copy']>, method: string, url: string, body?: string }[], done: Int32Array }} */
+const { requests, done } = workerData;
 
-const deadline = performance.now() + BRIEF_MS;
-
-async function endAll() {
-  for (const { source, process: id } of endings) {
-    process.env = source.env;
-    await new Http(new Settings(source.options), BRIEF_MS).endProcess(id, deadline);
+async function sendAll() {
+  const deadline = performance.now() + BRIEF_MS;
+  for (const [index, { copy, method, url, body }] of requests.entries()) {
+    await new Http(Settings.restore(copy), BRIEF_MS).request(method, url, body, { deadline }).then(
+      () => Atomics.store(done, index, 1),
+      () => {},
+    );
   }
 }
 
-void endAll().finally(() => {
-  Atomics.store(done, 0, 1);
-  Atomics.notify(done, 0);
+void keepAlive(sendAll()).finally(() => {
+  Atomics.store(done, requests.length, 1);
+  Atomics.notify(done, requests.length);
 });

@@ -5,11 +5,15 @@
 const { once } = process.getBuiltinModule('node:events');
 const { Agent, ClientRequest } = process.getBuiltinModule('node:http');
 const net = process.getBuiltinModule('node:net');
+const timers = process.getBuiltinModule('node:timers/promises');
 const tls = process.getBuiltinModule('node:tls');
 const { isDeepStrictEqual } = process.getBuiltinModule('node:util');
-const { asRumorError, RumorError } = require('./results.js');
+const { asRumorError, closedError, RumorError } = require('./results.js');
 const { portOf } = require('./settings.js');
 const { Token, Unproved } = require('./token.js');
+const { keepAlive, onAbort } = require('./waits.js');
+
+/** @typedef {{ deadline?: number, waits?: boolean, signal?: AbortSignal }} Limits */
 
 // The oldest daemon that this client can use. Each request states it, so an older daemon refuses before it acts.
 const RELEASE = '0.8';
@@ -25,6 +29,12 @@ const GRACE_MS = 900;
 // A program starts without a lease, and ends without the daemon's answer, after this time.
 const BRIEF_MS = 1000;
 
+/** @type {Set<Connection>} */
+const opening = new Set();
+
+/** The pause before a further attempt, after this pause or after 0. @param {number} pause */
+const nextPause = pause => Math.min(1000, 2 * pause) || 100;
+
 /** The time for the next step of a call. @param {number} deadline by `performance.now` @param {number} timeout */
 const left = (deadline, timeout) => Math.max(0, Math.ceil(Math.min(timeout, deadline - performance.now())));
 
@@ -35,6 +45,15 @@ function target(path, parameters = {}) {
   );
   return `${encodeURIComponent(path).replaceAll('%2F', '/')}?${query.join('&')}`;
 }
+
+/** @param {string} id */
+const processTarget = id => target(`/v1/processes/${id}`);
+
+/** @param {AbortSignal} signal */
+const abortedWrite = signal =>
+  new RumorError('the write was aborted, but the daemon may have stored it', 'outcome_unknown', {
+    cause: signal.reason,
+  });
 
 /** The refusal of a daemon that has not stated its release, and so may not know the parameter `requires`. */
 class UnknownRelease extends RumorError {}
@@ -50,7 +69,10 @@ class Connection {
   constructor(url, socket) {
     this.url = url;
     this.host = url.host;
-    this.socket = socket.setNoDelay().on('error', () => {}); // each request gets the error too
+    this.socket = socket
+      .setNoDelay()
+      .unref()
+      .on('error', () => {}); // each request gets the error too
     this.#agent.createConnection = () => socket;
   }
 
@@ -63,7 +85,9 @@ class Connection {
     // The last option outweighs NODE_TLS_REJECT_UNAUTHORIZED.
     const socket = secure ? tls.connect({ ...address, ...secure, rejectUnauthorized: true }) : net.connect(address);
     const connection = new Connection(url, socket);
-    await connection.limit(timeout, once(socket, secure ? 'secureConnect' : 'connect')).catch(error => {
+    opening.add(connection);
+    const opened = once(socket, secure ? 'secureConnect' : 'connect').finally(() => opening.delete(connection));
+    await connection.limit(timeout, opened).catch(error => {
       const isRefused = 'authorizationError' in socket && socket.authorizationError && !(error instanceof Unproved);
       throw isRefused ? new Unproved(explain(error)) : error;
     });
@@ -90,7 +114,7 @@ class Connection {
 
   /** @template T @param {number} timeout @param {Promise<T>} step */
   limit(timeout, step) {
-    const timer = setTimeout(() => this.socket.destroy(new Error(`no answer within ${timeout} ms`)), timeout);
+    const timer = setTimeout(() => this.socket.destroy(new Error(`no answer within ${timeout} ms`)), timeout).unref();
     return step.finally(() => clearTimeout(timer));
   }
 
@@ -107,6 +131,7 @@ class Connection {
       // Packages for proxies replace `http.request`, and its agent. Only this socket may get the token.
       const request = new ClientRequest({ agent: this.#agent, method, path, headers }, resolve);
       request.on('error', reject).on('socket', socket => {
+        socket.unref(); // the agent has undone it
         if (socket === this.socket) request.end(body);
         else request.destroy(new Error('a package has replaced the connection; exempt the client from it'));
       });
@@ -159,10 +184,11 @@ class Http {
 
   /**
    * With `waits`, the daemon gets the time until the deadline as the parameter `within`.
-   * @param {string} method @param {string} target @param {string | Uint8Array} [body]
+   * @param {string} method @param {string} target @param {string | Uint8Array} [body] @param {Limits} limits
    */
-  async request(method, target, body, deadline = Infinity, waits = false) {
-    const connection = await this.#acquire(deadline);
+  async request(method, target, body, { deadline = Infinity, waits = false, signal } = {}) {
+    const connection = await (signal ? this.#acquireUnlessAborted(deadline, signal) : this.#acquire(deadline));
+    const forget = onAbort(signal, () => connection.socket.destroy());
     const timeout = deadline === Infinity ? this.timeout : Infinity;
     if (waits) target += `&within=${Math.max(1, left(deadline - GRACE_MS, Infinity))}ms`;
     try {
@@ -173,14 +199,30 @@ class Http {
     } catch (error) {
       // The read of an absent key is common, and leaves the connection intact.
       this.#release(connection, method === 'GET' && error instanceof RumorError && error.code === 'not_known');
+      if (signal?.aborted) throw method === 'GET' ? signal.reason : abortedWrite(signal);
       const code = method === 'GET' ? 'unreachable' : 'outcome_unknown';
       throw connection.failure(await this.checkRelease(error, deadline), code);
+    } finally {
+      forget();
     }
   }
 
   /** Without this request, waits count the process until its lease has expired. @param {string} id */
-  async endProcess(id, deadline = performance.now() + BRIEF_MS) {
-    await this.request('DELETE', target(`/v1/processes/${id}`), undefined, deadline).catch(() => {});
+  async endProcess(id) {
+    const deadline = performance.now() + BRIEF_MS;
+    await keepAlive(this.request('DELETE', processTarget(id), undefined, { deadline })).catch(() => {});
+  }
+
+  /**
+   * Waits before a further attempt. An unanswered TCP handshake keeps the program alive, so attempts that overlap could
+   * prevent its exit for ever.
+   * @param {number} ms @param {AbortSignal} [signal]
+   */
+  async pause(ms, signal) {
+    /** @param {Connection} each */
+    const isUnanswered = each => each.socket.connecting && this.settings.urls.some(url => url.href === each.url.href);
+    do await timers.setTimeout(ms, undefined, { signal, ref: false }).catch(() => {});
+    while (!signal?.aborted && [...opening].some(isUnanswered));
   }
 
   /**
@@ -226,6 +268,17 @@ class Http {
     }
   }
 
+  /** @param {number} deadline @param {AbortSignal} signal @returns {Promise<Connection>} */
+  #acquireUnlessAborted(deadline, signal) {
+    return new Promise((resolve, reject) => {
+      signal.throwIfAborted();
+      const forget = onAbort(signal, () => reject(signal.reason));
+      void this.#acquire(deadline)
+        .then(connection => (signal.aborted ? this.#release(connection, true) : resolve(connection)), reject)
+        .finally(forget);
+    });
+  }
+
   /** @param {number} deadline */
   async #acquire(deadline) {
     let connection;
@@ -260,7 +313,7 @@ class Http {
           reject(new RumorError(`cannot connect to ${this.settings.urls[0].origin} in time`, 'unreachable'));
         },
         left(deadline, Infinity),
-      );
+      ).unref();
     }).finally(() => clearTimeout(timer));
   }
 
@@ -324,7 +377,10 @@ class Http {
 
   /** Only the last acknowledgements may follow `close`. */
   ifOpen() {
-    if (this.isClosed) throw new RumorError('the client is closed', 'stopped');
+    if (this.isClosed) throw closedError();
+    if (this.settings.hasNoCluster) {
+      throw new RumorError("this request needs a daemon, but RUMOR_URL or the option url is 'none'", 'invalid');
+    }
     return this;
   }
 
@@ -334,4 +390,4 @@ class Http {
   }
 }
 
-module.exports = { BRIEF_MS, Connection, GRACE_MS, Http, target };
+module.exports = { BRIEF_MS, Connection, GRACE_MS, Http, nextPause, processTarget, target };

@@ -2,6 +2,7 @@
 
 'use strict';
 
+const { performance } = process.getBuiltinModule('node:perf_hooks');
 const { RumorError } = require('./results.js');
 
 // Smaller differences between the two clocks are rounding, or a slow correction.

@@ -4,7 +4,7 @@
 
 const { accessSync, constants, existsSync, readdirSync } = process.getBuiltinModule('node:fs');
 const { homedir } = process.getBuiltinModule('node:os');
-const { basename, dirname, join } = process.getBuiltinModule('node:path');
+const { basename, dirname, join, resolve } = process.getBuiltinModule('node:path');
 const { Token } = require('./token.js');
 
 const SECRET_OF_PACKAGE = '/etc/rumor/cluster.secret';
@@ -17,7 +17,7 @@ const variable = name => process.env[name]?.trim() ?? '';
 function roots() {
   const home = variable('XDG_STATE_HOME').startsWith('/') ? variable('XDG_STATE_HOME') : `${homedir()}/.local/state`;
   const defaults = [variable('STATE_DIRECTORY').split(':')[0], `${home}/rumor`, '/var/lib/rumor'];
-  return variable('RUMOR_DATA_DIR') ? [variable('RUMOR_DATA_DIR')] : defaults.filter(Boolean);
+  return variable('RUMOR_DATA_DIR') ? [resolve(variable('RUMOR_DATA_DIR'))] : defaults.filter(Boolean);
 }
 
 /** Returns the tokens and the marks. @param {string} directory @returns {string[]} */
@@ -58,13 +58,13 @@ function allows(file, mode) {
   }
 }
 
-/** If the daemon needs a token that this user cannot read, its error says so. */
-function localTokens() {
-  return roots().flatMap(root =>
-    search(root)
-      .filter(isToken)
-      .flatMap(file => read(file) ?? []),
-  );
+/**
+ * If the daemon needs a token that this user cannot read, its error says so.
+ * @param {string[]} known Files that the process has found before it changed its user or its directory.
+ */
+function localTokens(known = []) {
+  const found = roots().flatMap(root => search(root).filter(isToken));
+  return [...new Set([...found, ...known])].flatMap(file => read(file) ?? []);
 }
 
 /**

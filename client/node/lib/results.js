@@ -2,6 +2,8 @@
 
 'use strict';
 
+const { inspect } = process.getBuiltinModule('node:util');
+
 /** @import { Result } from './types.js' */
 /** @typedef {Record<string, any>} Json */
 
@@ -35,6 +37,19 @@ class WaitError extends RumorError {
   }
 }
 
+const closedError = () => new RumorError('the client is closed', 'stopped');
+
+/** Reads the answer to a write. @param {Buffer} data @returns {Json} */
+function parseAnswer(data) {
+  try {
+    const answer = JSON.parse(data.toString());
+    if (answer.id) return answer;
+  } catch {
+    // The error below applies to each other body.
+  }
+  throw new RumorError(`${inspect(data.toString('utf8', 0, 80))} is no answer of a daemon`, 'outcome_unknown');
+}
+
 /** @param {Json} answer @returns {Result} */
 function stored({ id, reached = true, missing = [] }) {
   if (reached) return { id, hosts: 0, processes: 0, replies: [] };
@@ -43,16 +58,22 @@ function stored({ id, reached = true, missing = [] }) {
 
 /** @param {Json} answer @returns {Result} */
 function handled(answer) {
+  if (!answer.handled) throw notHandled(answer);
+  const { id, hosts, processes } = answer;
+  /** @type {Json[]} */
+  const results = answer.consumers;
+  const replies = results.filter(each => 'reply' in each).map(({ host, reply }) => ({ host, reply }));
+  return { id, hosts, processes, replies };
+}
+
+/** @param {Json} answer */
+function notHandled(answer) {
   const { id, hosts } = answer;
   /** @type {Json[]} */
   const results = answer.consumers;
-  if (answer.handled) {
-    const replies = results.filter(each => 'reply' in each).map(({ host, reply }) => ({ host, reply }));
-    return { id, hosts, processes: answer.processes, replies };
-  }
   const others = results.filter(each => each.state !== 'handled');
   const reasons = new Set(others.map(each => `${each.host} ${each.name} ${each.description}`.trim()));
-  throw new WaitError(
+  return new WaitError(
     `${id} is stored, but handled on ${answer.handled_hosts} of ${hosts} hosts: ` +
       ([...reasons].join('; ') || 'no consumer or watch has received it'),
     id,
@@ -81,4 +102,16 @@ function asRumorError(error, context, code) {
   return new RumorError(`${context}: ${error instanceof Error ? error.message : error}`, code, { cause: error });
 }
 
-module.exports = { asRumorError, content, handled, notText, printable, RumorError, stored, WaitError };
+module.exports = {
+  asRumorError,
+  closedError,
+  content,
+  handled,
+  notHandled,
+  notText,
+  parseAnswer,
+  printable,
+  RumorError,
+  stored,
+  WaitError,
+};

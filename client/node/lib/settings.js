@@ -2,8 +2,9 @@
 
 'use strict';
 
+const { resolve } = process.getBuiltinModule('node:path');
 const { hasDroppedSecurity, localTokens, signOfSecurity, variable } = require('./local.js');
-const { read, Token } = require('./token.js');
+const { contents, read, Token } = require('./token.js');
 
 /** @param {URL} url */
 const portOf = url => Number(url.port) || (url.protocol === 'https:' ? 443 : 80);
@@ -11,21 +12,35 @@ const portOf = url => Number(url.port) || (url.protocol === 'https:' ? 443 : 80)
 /** @param {URL} url */
 const isLoopback = url => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
 
+/** The program can change its directory later. @param {string} file */
+const absolute = file => (file && typeof file === 'string' ? resolve(file) : file);
+
 class Settings {
+  tokenFile = '';
+  files = { cert: '', key: '', ca: '' };
+  hasCredentials = false;
+  hasUrl = false;
+  guessesPort = false;
+  namesSeveral = false;
+  /** @type {URL[]} */
+  urls = [];
+  /** @type {string[]} */
+  localFiles = [];
+  env = { ...process.env };
   /** The file of the local token whose daemon has last proved itself. */
   #proved = '';
 
   /** @param {import('./types.js').Options} options */
   constructor({ url, tokenFile, caFile }) {
-    /** Another thread can make the same settings from this. */
-    this.source = { options: { url, tokenFile, caFile }, env: { ...process.env } };
     url ||= variable('RUMOR_URL');
-    this.tokenFile = tokenFile || variable('RUMOR_TOKEN_FILE');
-    const files = ['CERT', 'KEY', 'CA'].map(each => (tokenFile ? '' : variable(`RUMOR_CLIENT_${each}`)));
+    this.hasNoCluster = url === 'none';
+    if (this.hasNoCluster) return;
+    this.tokenFile = absolute(tokenFile || variable('RUMOR_TOKEN_FILE'));
+    const files = ['CERT', 'KEY', 'CA'].map(each => (tokenFile ? '' : absolute(variable(`RUMOR_CLIENT_${each}`))));
     if (files.some(Boolean) && (this.tokenFile || !files.every(Boolean))) {
       throw new TypeError('set either RUMOR_TOKEN_FILE, or all of RUMOR_CLIENT_CERT, _KEY and _CA');
     }
-    this.files = { cert: files[0], key: files[1], ca: caFile || files[2] || variable('RUMOR_TLS_CA') };
+    this.files = { cert: files[0], key: files[1], ca: absolute(caFile || files[2] || variable('RUMOR_TLS_CA')) };
     this.hasCredentials = Boolean(this.tokenFile || this.files.cert);
     const nodes = variable('RUMOR_NODE');
     this.hasUrl = Boolean(url);
@@ -37,6 +52,36 @@ class Settings {
     const exposed = this.tokenFile && this.urls.find(each => each.protocol === 'http:' && !isLoopback(each));
     if (exposed)
       throw new TypeError(`${exposed.origin} would get the token unencrypted; use https:// on the same port`);
+    this.#readCredentials();
+  }
+
+  /** The program can drop its privileges before its first request. */
+  #readCredentials() {
+    if (!this.hasCredentials) this.localFiles = localTokens().map(each => each.file);
+    for (const file of [this.tokenFile, ...Object.values(this.files)].filter(Boolean)) {
+      try {
+        read(file, 'credential');
+      } catch {
+        // The file can appear later. Until then, each request reports it.
+      }
+    }
+  }
+
+  /** Returns data that can be passed to another thread. */
+  copy() {
+    return { fields: { ...this, urls: this.urls.map(String) }, contents };
+  }
+
+  /** Also gives this thread the environment of the original. @param {{ fields: any, contents: Map<string, string> }} copy */
+  static restore({ fields, contents: original }) {
+    process.env = fields.env;
+    original.forEach((content, file) => contents.set(file, content));
+    return Object.assign(new Settings({ url: 'none' }), fields, { urls: fields.urls.map(parseUrl) });
+  }
+
+  /** @param {string} subject */
+  requireOneDaemon(subject) {
+    if (this.namesSeveral) throw new TypeError(`${subject} belongs to one daemon, so RUMOR_NODE must name only one`);
   }
 
   /** Returns the tokens that the daemon can get by a proof. It accepts TLS at an http:// URL too. @param {URL} url */
@@ -44,7 +89,7 @@ class Settings {
     if (!this.hasCredentials) {
       /** Each token of another daemon costs a handshake. @param {Token} token */
       const rank = token => (token.file === this.#proved ? 0 : token.node?.port === portOf(url) - 100 ? 1 : 2);
-      return localTokens().sort((first, second) => rank(first) - rank(second));
+      return localTokens(this.localFiles).sort((first, second) => rank(first) - rank(second));
     }
     if (!this.tokenFile || url.protocol === 'http:' || this.#usesCaFile(url)) return [];
     const token = new Token(this.tokenFile);

@@ -1,34 +1,43 @@
-// The common part of consumers and watches: a loop that reads lines and reconnects.
+// The common part of consumers, watches, caches and flags: a loop that reads lines and reconnects.
 
 'use strict';
 
-const { setImmediate, setTimeout } = process.getBuiltinModule('node:timers/promises');
+const { setImmediate } = process.getBuiltinModule('node:timers/promises');
 const { inspect, types } = process.getBuiltinModule('node:util');
 const { Acks, SIGN_OF_LIFE_MS } = require('./acks.js');
+const { checkSignal } = require('./checks.js');
+const { countCopy } = require('./copies.js');
 const { atExit } = require('./exit.js');
-const { BRIEF_MS, target } = require('./http.js');
+const { BRIEF_MS, nextPause, processTarget, target } = require('./http.js');
 const { Lease, now } = require('./lease.js');
 const { asRumorError, RumorError } = require('./results.js');
+const { awaitBriefly, keepAlive, onAbort, within } = require('./waits.js');
 
 /**
  * @import { IncomingMessage } from 'node:http'
  * @import { Connection, Http } from './http.js'
  * @import { Json } from './results.js'
  * @typedef {{ http: Http, logger: { warn(message: string): void }, streams: Set<Stream> }} Context
+ * @typedef {Pick<Stream, 'connected' | 'error' | 'close'>} Status
  *
- * @typedef {object} Reader The part in which a consumer and a watch differ.
+ * @typedef {object} Reader The part in which the kinds of streams differ.
  * @property {string} label
  * @property {boolean} [onlyNewestAck]
+ * @property {boolean} [isBackground] The program starts and exits without regard to the stream.
+ * @property {AbortSignal} [signal] Closes the stream.
+ * @property {(message: string) => void} [warn] Replaces the logger for the errors of the stream.
  * @property {string} path Of the consumer or of the watch with a name.
  * @property {(connection: Connection) => Promise<IncomingMessage>} open
  * @property {() => Promise<unknown>} [poll] Replaces the signs of life.
- * @property {(line: Json, acks: Acks) => Promise<void> | undefined} handle
+ * @property {(line: Json, acks: Acks) => Promise<void> | void} handle
  */
 
 // An idle stream has an empty line every 2 s.
 const MIN_READ_MS = 10_000;
 // Callbacks that never wait would otherwise keep the event loop from the acknowledgements.
 const MAX_TURN_MS = 10;
+const BACKGROUND_START_MS = 5000;
+const MAX_REASON_CHARACTERS = 200;
 
 class Stream {
   /** Whether the start can return. */
@@ -36,6 +45,9 @@ class Stream {
   /** Whether the data of the program is as new as the lines that were read. */
   isCurrent = false;
   lease = new Lease();
+  /** The process ends with this connection, and the next connection begins another. */
+  needsNewProcess = false;
+  #hasFailed = false;
   #isLapseLogged = false;
   #nextAnonymousCall = 0;
   /** @type {Promise<void> | undefined} */
@@ -44,6 +56,8 @@ class Stream {
   lastError;
   /** Wakes `start`. */
   changed = () => {};
+  #isClosed = false;
+  /** Ends the pause before the next connection. */
   #closed = new AbortController();
   /** @type {{ connection: Connection, acks: Acks, isHandling: boolean, isOver: boolean } | undefined} */
   #session;
@@ -58,21 +72,20 @@ class Stream {
 
   /** @param {Context} context @param {Reader} reader */
   constructor(context, reader) {
-    if (context.http.ifOpen().settings.namesSeveral) {
-      throw new TypeError(`${reader.label} belongs to one daemon, so RUMOR_NODE must name only one`);
-    }
+    context.http.ifOpen().settings.requireOneDaemon(reader.label);
     this.context = context;
     this.reader = reader;
   }
 
-  get #isClosed() {
-    return this.#closed.signal.aborted;
+  get connected() {
+    return this.isConnectedAt(now());
   }
 
-  get connected() {
+  /** @param {number} time */
+  isConnectedAt(time) {
     const session = this.#session;
     if (!session || session.isOver || !session.connection.socket.writable) return false;
-    return this.isCurrent && !this.#isClosed && !session.acks.error && now() < this.lease.until;
+    return this.isCurrent && !this.#isClosed && !session.acks.error && time < this.lease.until;
   }
 
   get error() {
@@ -80,23 +93,34 @@ class Stream {
     return this.#session.acks.error ?? this.lastError ?? this.lease.problem();
   }
 
-  async start() {
-    const { timeout } = this.context.http;
-    const deadline = performance.now() + timeout;
+  /** Connects, and keeps reconnecting until it is closed. */
+  launch() {
     this.context.streams.add(this);
-    this.#running = this.#run();
+    this.#running = this.reader.isBackground ? this.#run() : keepAlive(this.#run());
+  }
+
+  /** Returns when the daemon counts the process. A stream in the background also returns without that. */
+  async start() {
+    const { label, isBackground, signal } = this.reader;
+    checkSignal(signal)?.throwIfAborted();
+    const timeout = isBackground ? BACKGROUND_START_MS : this.context.http.timeout;
+    const deadline = performance.now() + timeout;
+    this.launch();
     while (!this.#isCounted()) {
       const isRefused = this.lastError?.code === 'invalid' || this.lastError?.code === 'needs_upgrade';
-      if (this.#isClosed || isRefused || performance.now() > deadline) {
+      if (this.#isClosed || isRefused || (isBackground && this.#hasFailed) || performance.now() > deadline) {
         const cause = this.error ?? new RumorError(`it is not ready after ${timeout} ms`, 'unreachable');
+        if (isBackground && !this.#isClosed) return this.isReady ? undefined : this.report(cause);
         this.stop();
-        await within(BRIEF_MS, this.#running).catch(() => {});
-        throw new RumorError(`cannot start ${this.reader.label}: ${cause.message}`, cause.code, { cause });
+        signal?.throwIfAborted();
+        await awaitBriefly(BRIEF_MS, this.#running);
+        throw new RumorError(`cannot start ${label}: ${cause.message}`, cause.code, { cause });
       }
       await this.#awaitChange(deadline);
     }
-    const end = performance.now() + BRIEF_MS;
+    const end = Math.min(performance.now() + BRIEF_MS, isBackground ? deadline : Infinity);
     while (!this.lease.isAnswered && !this.#isClosed && performance.now() < end) await this.#awaitChange(end);
+    signal?.throwIfAborted();
   }
 
   #isCounted() {
@@ -107,18 +131,19 @@ class Stream {
   /** @param {number} deadline */
   async #awaitChange(deadline) {
     const changed = new Promise(resolve => (this.changed = () => resolve(undefined)));
-    await within(deadline - performance.now(), changed).catch(() => {});
+    await awaitBriefly(deadline - performance.now(), changed);
   }
 
   /** The wait has a limit, because the running callback can be the caller. */
   async close() {
     const session = this.#session;
     this.stop();
-    await within(session ? this.context.http.timeout : BRIEF_MS, this.#running).catch(() => {});
+    await awaitBriefly(session && !this.reader.isBackground ? this.context.http.timeout : BRIEF_MS, this.#running);
     session?.connection.socket.destroy();
   }
 
   stop() {
+    this.#isClosed = true;
     this.#closed.abort();
     this.changed();
     const session = this.#session;
@@ -135,11 +160,17 @@ class Stream {
     if (this.#process) await (this.#ending ??= this.context.http.endProcess(this.#process));
   }
 
+  async #forgetProcess() {
+    await this.#endProcess();
+    this.#process = this.#ending = undefined;
+    this.needsNewProcess = false;
+  }
+
   /** Without a connection, the daemon is probably down, and would only delay the exit. */
   #stopAtExit() {
-    this.#closed.abort();
-    const { source } = this.context.http.settings;
-    return this.#session && this.#process ? { source, process: this.#process } : undefined;
+    this.#isClosed = true;
+    if (!this.#session || !this.#process) return;
+    return { settings: this.context.http.settings, method: 'DELETE', url: processTarget(this.#process) };
   }
 
   /** The daemon counts a process that it refuses, but only if its id arrives. @param {RumorError} error */
@@ -151,15 +182,20 @@ class Stream {
     await this.context.http.callWithoutCredentials(url, performance.now() + MIN_READ_MS / 2);
   }
 
-  /** @param {Connection} connection @param {string} path @param {Record<string, unknown>} parameters */
-  begin(connection, path, parameters) {
+  /** @param {Connection} connection @param {string} path @param {Record<string, unknown>} parameters @param {string} [body] */
+  begin(connection, path, parameters, body) {
     const own = { process: this.#process, time: now(), pid: process.pid };
-    return connection.send('POST', target(this.reader.path + path, { ...parameters, ...own }));
+    const response = connection.send('POST', target(this.reader.path + path, { ...parameters, ...own }), body);
+    // A program that exits before it has the id of its process cannot give up its lease.
+    void awaitBriefly(BRIEF_MS, response);
+    return response;
   }
 
   /** @param {string} body @param {import('./acks.js').Failure} failure @param {number} [time] */
   #acknowledge(body, failure, time) {
-    const url = target(`${this.reader.path}/ack`, { process: this.#process, ...failure, time });
+    // The daemon keeps no more of a reason.
+    const reason = failure?.reason.slice(0, MAX_REASON_CHARACTERS).toWellFormed();
+    const url = target(`${this.reader.path}/ack`, { process: this.#process, ...failure, reason, time });
     return this.context.http.request('POST', url, body);
   }
 
@@ -167,33 +203,45 @@ class Stream {
   #noteLease(line) {
     this.lease.note(line);
     const problem = this.lease.problem();
-    if (problem && !this.#isLapseLogged) this.context.logger.warn(`rumor: ${this.reader.label}: ${problem.message}`);
+    if (problem && !this.#isLapseLogged) this.#warn(problem);
     this.#isLapseLogged = !!problem;
     this.changed();
   }
 
   /** @param {RumorError} error */
   report(error) {
-    if (error.message !== this.lastError?.message)
-      this.context.logger.warn(`rumor: ${this.reader.label}: ${error.message}`);
+    if (error.message !== this.lastError?.message) this.#warn(error);
     this.lastError = error;
     this.changed();
   }
 
+  /** @param {RumorError} error */
+  #warn(error) {
+    const message = `rumor: ${this.reader.label}: ${error.message}`;
+    if (this.reader.warn) this.reader.warn(message);
+    else this.context.logger.warn(message);
+  }
+
   async #run() {
-    const forget = atExit(() => this.#stopAtExit());
+    const registrations = [
+      atExit(() => this.#stopAtExit()),
+      countCopy(this.context, this.reader),
+      onAbort(this.reader.signal, () => void this.close()),
+    ];
     for (let pause = 0; !this.#isClosed;) {
       const accepted = this.#accepted;
       const error = await this.#follow().catch(cause => asRumorError(cause, 'the stream has failed', 'unreachable'));
-      pause = pause && !this.isCurrent ? Math.min(1000, 2 * pause) : 100;
+      pause = nextPause(this.isCurrent ? 0 : pause);
       this.isReady = this.isCurrent = false;
       if (this.#isClosed) break;
+      this.#hasFailed = true;
       this.report(error);
+      if (this.needsNewProcess) await this.#forgetProcess();
       if (this.#accepted === accepted) await this.#stayCounted(error);
-      await setTimeout(pause * (1 - Math.random() / 2), undefined, { signal: this.#closed.signal }).catch(() => {});
+      await this.context.http.pause(pause * (1 - Math.random() / 2), this.#closed.signal);
     }
     await this.#endProcess();
-    forget();
+    for (const forget of registrations) forget();
     this.#accepted?.socket.destroy();
     this.context.streams.delete(this);
   }
@@ -254,7 +302,7 @@ class Stream {
 class Handle {
   #stream;
 
-  /** @param {Stream} stream */
+  /** @param {Status} stream */
   constructor(stream) {
     this.#stream = stream;
   }
@@ -269,6 +317,10 @@ class Handle {
 
   close() {
     return this.#stream.close();
+  }
+
+  [Symbol.asyncDispose]() {
+    return this.close();
   }
 }
 
@@ -285,28 +337,11 @@ async function* batches(response, timeout) {
   }
 }
 
-/** Unlike `Connection.limit`, it leaves the socket open. @template T @param {number} timeout @param {Promise<T>} step */
-function within(timeout, step) {
-  /** @type {Promise<T>} */
-  const limited = new Promise((resolve, reject) => {
-    const timer = globalThis.setTimeout(() => reject(new Error(`no answer within ${timeout} ms`)), timeout);
-    void step.then(resolve, reject).finally(() => clearTimeout(timer));
-  });
-  return limited;
-}
-
-/** The daemon keeps 200 characters of a reason. @param {unknown} error */
+/** @param {unknown} error */
 function describe(error) {
   const isError = error instanceof Error || types.isNativeError(error);
   const text = error instanceof RumorError ? error.message : isError ? `${error}` : inspect(error);
-  return text.slice(0, 200).toWellFormed();
+  return text.slice(0, MAX_REASON_CHARACTERS).toWellFormed();
 }
 
-/** A call of a generator function does nothing, so it must not count as a success. @param {string} name @param {unknown} callback */
-function checkCallback(name, callback) {
-  if (typeof callback !== 'function' || types.isGeneratorFunction(callback)) {
-    throw new TypeError(`${name} must be a function without yield, not ${inspect(callback)}`);
-  }
-}
-
-module.exports = { checkCallback, describe, Handle, Stream };
+module.exports = { describe, Handle, Stream };

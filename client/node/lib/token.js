@@ -6,11 +6,18 @@ const { X509Certificate } = process.getBuiltinModule('node:crypto');
 const { readFileSync } = process.getBuiltinModule('node:fs');
 const { asRumorError, RumorError } = require('./results.js');
 
+/** @type {Map<string, string>} The last content of each file, for a process that has since dropped its privileges. */
+const contents = new Map();
+
 /** @param {string} file @param {string} kind */
 function read(file, kind) {
   try {
-    return readFileSync(file, 'utf8');
+    const content = readFileSync(file, 'utf8');
+    contents.set(file, content);
+    return content;
   } catch (error) {
+    const last = /** @type {NodeJS.ErrnoException} */ (error).code === 'EACCES' && contents.get(file);
+    if (last) return last;
     throw asRumorError(error, `cannot read the ${kind} file ${file}`, 'denied');
   }
 }
@@ -108,4 +115,4 @@ function der(tag, ...parts) {
   return Buffer.from([tag, ...(content.length < 128 ? [] : [0x81]), content.length, ...content]);
 }
 
-module.exports = { read, Token, Unproved };
+module.exports = { contents, read, Token, Unproved };

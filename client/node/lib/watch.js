@@ -3,10 +3,11 @@
 'use strict';
 
 const { isDeepStrictEqual } = process.getBuiltinModule('node:util');
+const { checkCallback } = require('./checks.js');
 const { target } = require('./http.js');
 const { now } = require('./lease.js');
 const { content, RumorError } = require('./results.js');
-const { checkCallback, describe, Handle, Stream } = require('./stream.js');
+const { describe, Handle, Stream } = require('./stream.js');
 
 /**
  * @import { IncomingMessage } from 'node:http'
@@ -22,7 +23,7 @@ const MAX_SILENCE_MS = 20_000;
  * @param {import('./stream.js').Context} context @param {string} prefix @param {WatchOptions<any>} options
  * @returns {Promise<Watch<any>>}
  */
-async function watch(context, prefix, { name, onChange = () => {}, binary = false }) {
+async function watch(context, prefix, { name, onChange = () => {}, binary = false, signal }) {
   checkCallback('onChange', onChange);
   const isNamed = name !== undefined;
   /** @type {Map<string, Json>} */
@@ -33,6 +34,7 @@ async function watch(context, prefix, { name, onChange = () => {}, binary = fals
   const stream = new Stream(context, {
     label: `the watch of '${prefix}'`,
     onlyNewestAck: true,
+    signal,
     path: `/v1/watches/${name}`,
     /** @returns {Promise<IncomingMessage>} */
     open: connection =>
@@ -45,11 +47,8 @@ async function watch(context, prefix, { name, onChange = () => {}, binary = fals
       ? undefined
       : () => noteContact(context.http.request('GET', target('/v1/access')).then(({ response }) => response)),
     handle(line, acks) {
-      if ('error' in line) throw new RumorError(line.error, line.code ?? 'unreachable');
-      if (line.reset) pending.clear();
-      else if (line.deleted) pending.delete(line.key);
-      else if ('key' in line) pending.set(line.key, line);
-      else if (isNamed ? 'ack' in line : 'cursor' in line || 'cursor_suffix' in line) return apply(line.ack, acks);
+      if (applyChange(pending, line)) return;
+      if (isNamed ? 'ack' in line : 'cursor' in line || 'cursor_suffix' in line) return apply(line.ack, acks);
     },
   });
 
@@ -88,6 +87,16 @@ async function watch(context, prefix, { name, onChange = () => {}, binary = fals
 
   await stream.start();
   return new Values(stream, () => visible ?? new Map());
+}
+
+/** Returns whether the line is a change. @param {Map<string, Json>} lines By key. @param {Json} line */
+function applyChange(lines, line) {
+  if ('error' in line) throw new RumorError(line.error, line.code ?? 'unreachable');
+  if (line.reset) lines.clear();
+  else if (line.deleted) lines.delete(line.key);
+  else if ('key' in line) lines.set(line.key, line);
+  else return false;
+  return true;
 }
 
 /** A change replaces the whole map, so an iterator has the values of one moment. @implements {Watch<any>} */
@@ -130,4 +139,4 @@ class Values extends Handle {
   }
 }
 
-module.exports = { watch };
+module.exports = { applyChange, watch };

@@ -10,25 +10,8 @@ import { Rumor } from 'rumor-client';
 const HOST = process.env.SHOP_HOST || '127.0.0.1';
 const PAGES = process.env.SHOP_PAGES || join(import.meta.dirname, 'pages');
 
-/** @type {Map<string, { page?: string }>} */
-const cache = new Map();
-
 /** @param {string} path */
 const readOrigin = path => readFile(join(PAGES, path), 'utf8');
-
-/** @param {string} path */
-async function cachedPage(path) {
-  // The entry exists before the origin is read. A purge during the read removes it, and the old page with it.
-  const entry = cache.get(path) ?? {};
-  cache.set(path, entry);
-  return (entry.page ??= await readOrigin(path));
-}
-
-/** @param {ReadonlyMap<string, string>} values */
-function check(values) {
-  const checkout = values.get('checkout') ?? 'on';
-  if (checkout !== 'on' && checkout !== 'off') throw new Error(`checkout must be on or off, not '${checkout}'`);
-}
 
 if (cluster.isPrimary) {
   // The primary chooses the port, so that it stays the same even if all workers end at once.
@@ -40,24 +23,28 @@ if (cluster.isPrimary) {
   cluster.on('exit', () => setTimeout(() => cluster.fork({ PORT: port }), 100));
   cluster.once('listening', () => console.log(String(port)));
 } else {
-  // A worker that a signal ends delays waits until its lease has expired. One that exits does not.
-  for (const signal of ['SIGTERM', 'SIGINT']) process.once(signal, () => process.exit());
+  const server = createServer();
+  // A worker that a signal ends delays purges until its lease has expired. One that exits does not.
+  for (const signal of ['SIGTERM', 'SIGINT']) {
+    process.once(signal, () => {
+      server.close(() => process.exit());
+      setTimeout(() => server.closeAllConnections(), 5000);
+    });
+  }
   const rumor = new Rumor();
-  const purge = await rumor.consume('cache.*', path => cache.delete(path), {
-    onGap: () => cache.clear(),
-    name: 'purge',
-  });
-  const flags = await rumor.watch('flags/', { name: 'shop', onChange: check });
+  const pages = rumor.cache('pages');
+  const flags = await rumor.flags('flags/', { name: 'shop', defaults: { checkout: true } });
 
-  createServer(async (request, response) => {
+  server.on('request', async (request, response) => {
     if (request.url?.split('?')[0] !== '/prices') return response.writeHead(404).end('This shop has only /prices.\n');
     try {
-      const page = await (purge.connected ? cachedPage('/prices') : readOrigin('/prices'));
-      const body = JSON.stringify({ page, checkout: flags.get('checkout') ?? 'on', pid: process.pid });
+      const page = await pages.get('/prices', readOrigin);
+      const body = JSON.stringify({ page, checkout: flags.get('checkout') ? 'on' : 'off', pid: process.pid });
       response.writeHead(200, { 'content-type': 'application/json' }).end(`${body}\n`);
     } catch (error) {
       console.error(error);
       response.writeHead(500).end();
     }
-  }).listen(Number(process.env.PORT), HOST);
+  });
+  server.listen(Number(process.env.PORT), HOST);
 }
