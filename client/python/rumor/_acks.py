@@ -11,8 +11,8 @@ from ._results import RumorError
 MAX_IDS = 1000
 SIGN_OF_LIFE_SECONDS = 2
 
-# The parameters "outcome" and "reason", or None for "handled".
-Failure = tuple[str, str] | None
+# The parameters "outcome" and "reason" and each "key", or None for "handled".
+Failure = tuple[str, ...] | None
 
 
 class Acks:
@@ -27,7 +27,7 @@ class Acks:
         only_newest: bool,
     ) -> None:
         self.error: RumorError | None = None
-        self.is_callback_running = False
+        self.is_callback_running = self.is_leaving = False
         # An entry stays until the daemon has accepted it. The daemon pauses at 65,536 unacknowledged records.
         self.queue: list[tuple[str, Failure]] = []
         # Ends the pause before a callback is repeated.
@@ -48,6 +48,11 @@ class Acks:
         self._is_ending = True
         self.is_over.set()
         self._wake.set()
+
+    def leave(self, reason: RumorError) -> None:
+        """Like `end`, but the process ends too, and the next connection begins a new one."""
+        self.error, self.is_leaving = reason, True
+        self.end()
 
     def _run(self) -> None:
         is_last = has_failed = False

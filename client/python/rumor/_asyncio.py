@@ -1,19 +1,21 @@
 """The client for asyncio. Threads make the requests, and the event loop runs the callbacks."""
 
 import asyncio
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Literal, TypeVar, overload
 
+from ._cache import AsyncCache, Options
 from ._client import Data, Rumor, Wait
-from ._consumer import Consumer
+from ._consumer import Consumer, ConsumerStream
+from ._flags import Flag, Flags
+from ._handle import Handle
 from ._results import Result
-from ._stream import Stream
 from ._token import File
-from ._watch import OnChange, Watch
+from ._watch import OnChange, Watch, WatchStream
 
 T = TypeVar("T")
-S = TypeVar("S", bound=Stream)
+H = TypeVar("H", bound=Handle[Any])
 
 
 class AsyncRumor:
@@ -28,6 +30,13 @@ class AsyncRumor:
         timeout: float = 10,
     ) -> None:
         self._rumor = Rumor(url, token_file=token_file, ca_file=ca_file, timeout=timeout)
+
+    def cache(self, name: str, *, max_entries: int = 10_000, ttl: float = 300, serve_stale: bool = False) -> AsyncCache:
+        """Needs no await and no event loop."""
+        return self._rumor._caches.get(AsyncCache, name, Options(max_entries, ttl, serve_stale))
+
+    async def flags(self, prefix: str, *, name: str, defaults: Mapping[str, Flag]) -> Flags:
+        return await _start(Flags(self._rumor._http, prefix, name, defaults))
 
     async def broadcast(self, topic: str, payload: Data, *, wait: Wait = None, within: float | None = None) -> Result:
         return await _in_thread(lambda: self._rumor.broadcast(topic, payload, wait=wait, within=within))
@@ -69,8 +78,9 @@ class AsyncRumor:
         binary: bool = False,
         records: bool = False,
     ) -> Consumer:
-        loop = asyncio.get_running_loop()
-        return await _start(Consumer(self._rumor._http, loop, topics, callback, on_gap, name, durable, binary, records))
+        http, loop = self._rumor._http, asyncio.get_running_loop()
+        stream = ConsumerStream(http.get(), loop, topics, callback, on_gap, name, durable, binary, records)
+        return await _start(Consumer(http, stream))
 
     @overload
     async def watch(
@@ -83,7 +93,8 @@ class AsyncRumor:
     async def watch(
         self, prefix: str, *, name: str | None = None, on_change: OnChange[Any] = None, binary: bool = False
     ) -> Watch[Any]:
-        return await _start(Watch(self._rumor._http, asyncio.get_running_loop(), prefix, name, on_change, binary))
+        http, loop = self._rumor._http, asyncio.get_running_loop()
+        return await _start(Watch(http, WatchStream(http.get(), loop, prefix, name, on_change, binary)))
 
     async def close(self) -> None:
         await _in_thread(self._rumor.close)
@@ -104,10 +115,10 @@ async def _in_thread(call: Callable[[], T]) -> T:
         executor.shutdown(wait=False)
 
 
-async def _start(stream: S) -> S:
+async def _start(handle: H) -> H:
     try:
-        await _in_thread(stream._start)
+        await _in_thread(handle._start)
     except asyncio.CancelledError:
-        stream.close()
+        handle._streams.get().stop()
         raise
-    return stream
+    return handle

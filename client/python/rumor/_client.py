@@ -2,17 +2,21 @@
 
 import json
 from base64 import b64encode
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from typing import Any, Literal, overload
 
-from ._consumer import Consumer
+from ._cache import Cache, Caches, Options
+from ._consumer import Consumer, ConsumerStream
+from ._flags import Flag, Flags
+from ._handle import close_all
 from ._http import GRACE_SECONDS, Http, target
-from ._results import Json, Result, RumorError, WaitError, content, handled, not_text, stored
-from ._settings import Settings
+from ._process import PerProcess
+from ._results import Json, Result, RumorError, WaitError, answer_of, content, handled, not_text, stored
+from ._settings import Settings, checked_seconds
 from ._sockets import Limit
-from ._stream import close_streams
 from ._token import File
-from ._watch import OnChange, Watch
+from ._watch import OnChange, Watch, WatchStream
 
 Data = str | bytes
 Wait = Literal["majority", "all", "handled"] | int | None
@@ -21,7 +25,8 @@ Wait = Literal["majority", "all", "handled"] | int | None
 class Rumor:
     """The client of a daemon. All threads can share it, and it connects at its first use. Times are seconds.
 
-    The defaults of the arguments are RUMOR_URL, RUMOR_TOKEN_FILE and RUMOR_TLS_CA.
+    The defaults of the arguments are RUMOR_URL, RUMOR_TOKEN_FILE and RUMOR_TLS_CA. The URL "none" stands for no
+    cluster: caches are then local, and flags have their defaults.
     """
 
     def __init__(
@@ -32,7 +37,25 @@ class Rumor:
         ca_file: File | None = None,
         timeout: float = 10,
     ) -> None:
-        self._http = Http(Settings(url, token_file, ca_file), _checked("timeout", timeout))
+        settings = Settings(url, token_file, ca_file)
+        self._http = PerProcess[Http](partial(Http, settings, checked_seconds("timeout", timeout)))
+        self._caches = Caches(self._http)
+
+    def cache(self, name: str, *, max_entries: int = 10_000, ttl: float = 300, serve_stale: bool = False) -> Cache:
+        """Returns the cache with this name. It connects in the background, and calls each load until then.
+
+        With `serve_stale`, it keeps serving without a lease, and a purge fails while this process is silent.
+        """
+        return self._caches.get(Cache, name, Options(max_entries, ttl, serve_stale))
+
+    def flags(self, prefix: str, *, name: str, defaults: Mapping[str, Flag]) -> Flags:
+        """Watches the keys of the `defaults`. Waits at most 5 s for their values, and needs no daemon to start.
+
+        A flag refuses a value that does not have the type of its default. It keeps the last one, and the wait fails.
+        """
+        flags = Flags(self._http, prefix, name, defaults)
+        flags._start()
+        return flags
 
     def broadcast(self, topic: str, payload: Data, *, wait: Wait = None, within: float | None = None) -> Result:
         """Raises WaitError if `wait` is not reached `within` this time, by default 5 s.
@@ -68,7 +91,7 @@ class Rumor:
     def get(self, key: str, *, binary: bool = False) -> Data | None:
         """Returns None only if the daemon says that the key does not exist."""
         try:
-            _, value = self._http.if_open().request("GET", target("/v1/keys/" + key))
+            _, value = self._http.get().if_open().request("GET", target("/v1/keys/" + key))
             return value if binary else value.decode()
         except UnicodeDecodeError:
             raise not_text(key) from None
@@ -83,7 +106,7 @@ class Rumor:
     def list(self, prefix: str = "", *, binary: Literal[True]) -> dict[str, bytes]: ...
     def list(self, prefix: str = "", *, binary: bool = False) -> dict[str, Any]:
         """Returns the values by their complete keys."""
-        _, data = self._http.if_open().request("GET", target("/v1/keys", prefix=prefix))
+        _, data = self._http.get().if_open().request("GET", target("/v1/keys", prefix=prefix))
         return {line["key"]: content(line, "value", binary) for line in map(json.loads, data.splitlines())}
 
     def consume(
@@ -102,7 +125,8 @@ class Rumor:
         `on_gap` stands for records that this process has missed, or for which `callback` has raised. A durable
         consumer repeats such a callback instead. Returns when the daemon counts this process.
         """
-        consumer = Consumer(self._http, None, topics, callback, on_gap, name, durable, binary, records)
+        stream = ConsumerStream(self._http.get(), None, topics, callback, on_gap, name, durable, binary, records)
+        consumer = Consumer(self._http, stream)
         consumer._start()
         return consumer
 
@@ -121,14 +145,16 @@ class Rumor:
 
         `on_change` gets all new values before they are visible. If it raises, the old ones stay, and the wait fails.
         """
-        watch = Watch(self._http, None, prefix, name, on_change, binary)
+        watch = Watch[Any](self._http, WatchStream(self._http.get(), None, prefix, name, on_change, binary))
         watch._start()
         return watch
 
     def close(self) -> None:
-        """Also closes its consumers and watches."""
-        close_streams(self._http)
-        self._http.close()
+        """Also closes its consumers, watches, flags and caches, and tries for a second to store queued purges."""
+        http = self._http.get()
+        http.is_closed = True
+        close_all(self._http)
+        http.close()
 
     def __enter__(self) -> "Rumor":
         return self
@@ -155,13 +181,7 @@ class Rumor:
         return handled(answer)
 
     def _json(self, method: str, url: str, body: bytes | None, limit: Limit | None, waits: bool) -> Json:
-        _, data = self._http.if_open().request(method, url, body, limit, waits)
-        try:
-            answer: Json = json.loads(data)
-            answer["id"]
-        except (ValueError, LookupError, TypeError):
-            raise RumorError(f"{data[:80]!r} is no answer of a daemon", "outcome_unknown") from None
-        return answer
+        return answer_of(self._http.get().if_open().request(method, url, body, limit, waits)[1])
 
 
 def _bytes(data: Data) -> bytes:
@@ -170,11 +190,5 @@ def _bytes(data: Data) -> bytes:
     return data.encode() if isinstance(data, str) else bytes(data)
 
 
-def _checked(name: str, seconds: float) -> float:
-    if not 0.001 <= seconds <= 86_400:
-        raise ValueError(f"{name} must be 0.001 to 86400 seconds, not {seconds}")
-    return seconds
-
-
 def _deadline(within: float) -> Limit:
-    return Limit.total(_checked("within", within) + GRACE_SECONDS)
+    return Limit.total(checked_seconds("within", within) + GRACE_SECONDS)

@@ -7,6 +7,7 @@ from http.client import HTTPResponse
 from typing import Any, Generic, TypeVar
 
 from ._acks import Acks
+from ._handle import Handle
 from ._http import Connection, Http
 from ._results import Json, RumorError, content, printable
 from ._sockets import Limit
@@ -30,9 +31,7 @@ class Record(Generic[Payload]):
         return f"Record({self.id!r}, {self.topic!r}, {self.payload!r})"
 
 
-class Consumer(Stream):
-    """A running consumer. It reconnects until it is closed, taken over or removed."""
-
+class ConsumerStream(Stream):
     def __init__(
         self,
         http: Http,
@@ -51,17 +50,19 @@ class Consumer(Stream):
         self._topics = [topics] if isinstance(topics, str) else list(topics)
         if not self._topics:
             raise ValueError("a consumer needs a topic; '*' matches all")
-        self._path, self._temporary = f"/v1/consumers/{name}", None if durable else "true"
+        self._path, self._temporary = f"/v1/consumers/{name}", not durable
+        self._parameters = {} if durable else {"temporary": "true"}
         self._callback, self._on_gap, self._binary, self._records = callback, on_gap, binary, records
         self._daemon_says_current, self._pause = False, 0.0
 
     def _open(self, connection: Connection, limit: Limit) -> HTTPResponse:
         self._daemon_says_current = False
-        topics, temporary = self._topics, self._temporary
-        return self._begin(connection, "/records", limit, topics=topics, temporary=temporary, current="true")
+        return self._request(
+            connection, "/records", b"", limit, topics=self._topics, current="true", **self._parameters
+        )
 
     async def _handle(self, lines: deque[Json], acks: Acks) -> float:
-        while lines and not self._closed.is_set() and not acks.error:
+        while lines and not self._is_over and not acks.error:
             line = lines[0]
             try:
                 if "gap" in line or self._owes_gap:
@@ -118,5 +119,9 @@ class Consumer(Stream):
             error = RumorError(line["error"], line["code"])
             if error.code == "condition_failed":
                 self._report(error)
-                self._stop()
+                self.stop()
             raise error
+
+
+class Consumer(Handle[ConsumerStream]):
+    """A running consumer. It reconnects until it is closed, taken over or removed."""

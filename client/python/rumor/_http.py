@@ -14,6 +14,7 @@ from functools import partial
 from http.client import HTTPConnection, HTTPException, HTTPResponse
 from urllib.parse import quote, urlencode
 
+from ._process import PerProcess, after_fork, process_id
 from ._results import RumorError
 from ._settings import Address, Settings
 from ._sockets import Limit, connect
@@ -29,7 +30,6 @@ MAX_HANDSHAKES = 2
 # A call ends less than a second after `within`. In this time, the daemon's report of a failed wait can arrive.
 GRACE_SECONDS = 0.9
 
-_connections: "weakref.WeakSet[Connection]" = weakref.WeakSet()
 _inherited: "list[Connection]" = []
 
 
@@ -55,7 +55,7 @@ class Connection:
         self._host: dict[str, str] = {}
         self._response: HTTPResponse | None = None
         self._limited = connect(address.host, address.port, limit)
-        _connections.add(self)
+        _connections.get().add(self)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, True)
         self._http = HTTPConnection(address.host, address.port)
         self._http.sock, self._http.auto_open = self._limited, False
@@ -145,16 +145,23 @@ class Connection:
 
 
 class Http:
-    """Keeps idle connections for all threads. Each process has its own lock, so a fork cannot leave one locked."""
+    """Belongs to one process, and keeps idle connections for all its threads."""
 
-    def __init__(self, settings: Settings, timeout: float) -> None:
+    def __init__(self, settings: Settings, timeout: float, parent: "Http | None") -> None:
         self.settings = settings
         self.timeout = timeout
-        self.is_closed = False
+        self.is_closed: bool = parent.is_closed if parent else False
+        self._process = process_id()
+        _connections.get()
         self._idle: list[Connection] = []
-        self._handshakes: dict[int, threading.Semaphore] = {}
+        self._handshakes = threading.Semaphore(MAX_HANDSHAKES)
         # The last daemon that was verified, and a way to verify it again that needs no file.
         self._verified: tuple[Address, Callable[[Connection], object]] | None = None
+
+    @property
+    def is_inherited(self) -> bool:
+        """Greenlets survive a fork. They must not speak for the parent."""
+        return self._process != process_id()
 
     def request(
         self, method: str, target: str, body: bytes | None = None, limit: Limit | None = None, waits: bool = False
@@ -177,7 +184,7 @@ class Http:
 
     def call_without_credentials(self, target: str, limit: Limit) -> None:
         """Reaches a daemon although the credentials are unreadable, or make the handshake fail. Ignores the answer."""
-        if self._verified:
+        if self._verified and not self.is_inherited:
             address, verify = self._verified
             with suppress(OSError, HTTPException, RumorError, Unproved), closing(Connection(address, limit)) as call:
                 verify(call)
@@ -186,13 +193,12 @@ class Http:
 
     def _acquire(self, limit: Limit) -> Connection:
         """Most threads of a burst wait here, and then find a connection that has become free."""
-        handshakes = self._handshakes.setdefault(os.getpid(), threading.Semaphore(MAX_HANDSHAKES))
-        has_turn = handshakes.acquire(timeout=max(0, min(limit.step, limit.end - time.monotonic())))
+        has_turn = self._handshakes.acquire(timeout=max(0, min(limit.step, limit.end - time.monotonic())))
         try:
             return (self._reuse() if time.monotonic() < limit.end else None) or self.connect(limit)
         finally:
             if has_turn:
-                handshakes.release()
+                self._handshakes.release()
 
     def _release(self, connection: Connection, is_intact: bool) -> None:
         connection.idle_since = time.monotonic()
@@ -228,10 +234,16 @@ class Http:
         return None
 
     def connect(self, limit: Limit) -> Connection:
+        if not self.settings.has_cluster:
+            raise RumorError("there is no cluster with RUMOR_URL=none; only caches and flags work", "invalid")
         problems = []
         for address in self.settings.addresses:
             try:
-                return self._connect(address, limit)
+                connection = self._connect(address, limit)
+                if not self.is_inherited:
+                    return connection
+                connection.close()
+                raise RumorError("the request belongs to the parent process", "stopped")
             except ConnectionRefusedError:
                 problems.append(f"{address.url} refuses the connection; is the daemon running, and has it --http?")
             except Unproved as error:
@@ -299,11 +311,15 @@ def _numbers(version: str) -> list[int]:
     return [int(each) for each in re.findall(r"\d+", version)]
 
 
-def close_inherited_sockets() -> None:
+def _close_inherited(connections: "weakref.WeakSet[Connection] | None") -> "weakref.WeakSet[Connection]":
     """The parent still uses these connections, so the child must neither send on them nor shut them down."""
-    for connection in list(_connections):
+    for connection in list(connections or ()):
         # The finalizer of a response would wait for a lock that a thread of the parent has held.
         _inherited.append(connection)
         with suppress(OSError):
             os.close(connection.socket.detach())
-    _connections.clear()
+    return weakref.WeakSet()
+
+
+_connections = PerProcess(_close_inherited)
+after_fork(_connections.get)

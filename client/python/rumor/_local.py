@@ -1,6 +1,7 @@
 """The files that the daemons of this host leave in their data directories."""
 
 import os
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
@@ -38,9 +39,13 @@ def _read(file: Path) -> Token | None:
     return None
 
 
-def local_tokens() -> list[Token]:
-    """If the daemon needs a token that this user cannot read, its error says so."""
-    return [token for root in _roots() for file in _search(root, "local.token") if (token := _read(file))]
+def local_tokens(known: Iterable[Token] = ()) -> list[Token]:
+    """If the daemon needs a token that this user cannot read, its error says so.
+
+    A process that has changed its user or its directory no longer finds the `known` tokens.
+    """
+    found = [file.absolute() for root in _roots() for file in _search(root, "local.token")]
+    return [token for file in dict.fromkeys(found + [Path(each.file) for each in known]) if (token := _read(file))]
 
 
 def sign_of_security(ports: set[int], is_any_port: bool) -> tuple[Path, Path] | None:

@@ -1,5 +1,6 @@
 """The results of requests, and their errors."""
 
+import json
 import re
 from base64 import b64decode
 from dataclasses import dataclass
@@ -46,6 +47,15 @@ class Result:
     hosts: int = 0
     processes: int = 0
     replies: tuple[tuple[str, str], ...] = ()
+
+
+def answer_of(data: bytes) -> Json:
+    try:
+        answer: Json = json.loads(data)
+        answer["id"]
+    except (ValueError, LookupError, TypeError):
+        raise RumorError(f"{data[:80]!r} is no answer of a daemon", "outcome_unknown") from None
+    return answer
 
 
 def stored(answer: Json) -> Result:

@@ -25,13 +25,20 @@ class Address(NamedTuple):
 class Settings:
     def __init__(self, url: str | None, token_file: File | None, ca_file: File | None) -> None:
         url = url or variable("RUMOR_URL")
-        self.token_file = token_file or variable("RUMOR_TOKEN_FILE")
-        files = [] if token_file else [variable(f"RUMOR_CLIENT_{each}") for each in ("CERT", "KEY", "CA")]
+        self.has_cluster = url != "none"
+        self.names_several = False
+        if self.has_cluster:
+            self._find(url, token_file, ca_file)
+            self._read_credentials()
+
+    def _find(self, url: str, token_file: File | None, ca_file: File | None) -> None:
+        self.token_file = _absolute(token_file or variable("RUMOR_TOKEN_FILE"))
+        files = [] if token_file else [_absolute(variable(f"RUMOR_CLIENT_{each}")) for each in ("CERT", "KEY", "CA")]
         if any(files) and (self.token_file or not all(files)):
             raise ValueError("set either RUMOR_TOKEN_FILE, or all of RUMOR_CLIENT_CERT, _KEY and _CA")
         self._certificate, self._key, authority = files or ("", "", "")
         self.has_certificate = bool(self._certificate)
-        self._ca_file = ca_file or authority or variable("RUMOR_TLS_CA")
+        self._ca_file = _absolute(ca_file or authority or variable("RUMOR_TLS_CA"))
         self._has_credentials = bool(self.token_file or self._certificate)
         self._has_url = bool(url)
         self._guesses_port = bool(variable("RUMOR_DATA_DIR")) if url else not variable("RUMOR_NODE")
@@ -46,14 +53,25 @@ class Settings:
             if self.token_file and not each.is_https and not _is_loopback(each.host):
                 raise ValueError(f"{each.url} would get the token unencrypted; use https:// on the same port")
 
+    def _read_credentials(self) -> None:
+        """The workers of a server can give up the right to read these files before the first request."""
+        self._local_tokens = [] if self._has_credentials else local_tokens()
+        self._contexts: dict[bool, ssl.SSLContext] = {}
+        with suppress(RumorError):
+            if self.token_file:
+                read_token(self.token_file)
+        with suppress(RumorError):
+            if self._ca_file:
+                self.tls(with_certificate=False)
+                self.tls()
+
     def tokens_to_prove(self, address: Address) -> list[Token]:
         """Returns the tokens that the daemon can get by a proof. It accepts TLS at an http:// URL too."""
         if not self._has_credentials:
             # Each token of another daemon costs a handshake.
             port = address.port - 100
-            return sorted(
-                local_tokens(), key=lambda each: (each.file != self._proved, (each.node or ())[1:] != (port,))
-            )
+            tokens = self._local_tokens = local_tokens(self._local_tokens)
+            return sorted(tokens, key=lambda each: (each.file != self._proved, (each.node or ())[1:] != (port,)))
         if not self.token_file or not address.is_https or self._uses_ca_file(address):
             return []
         token = read_token(self.token_file)
@@ -92,9 +110,30 @@ class Settings:
             if self._certificate and with_certificate:
                 context.load_cert_chain(self._certificate, self._key)
         except OSError as error:
+            if isinstance(error, PermissionError) and with_certificate in self._contexts:
+                return self._contexts[with_certificate]
             files = ", ".join(str(each) for each in (self._ca_file, self._certificate, self._key) if each)
             raise RumorError(f"cannot read the certificates in {files}: {error}", "denied") from error
+        self._contexts[with_certificate] = context
         return context
+
+
+def checked_seconds(name: str, seconds: float) -> float:
+    if not 0.001 <= seconds <= 86_400:
+        raise ValueError(f"{name} must be 0.001 to 86400 seconds, not {seconds}")
+    return seconds
+
+
+def checked_name(kind: str, name: str) -> str:
+    if not re.fullmatch(r"[A-Za-z0-9._-]{1,64}", name) or not name.strip("."):
+        rule = "1 to 64 letters, digits, dots, dashes and underscores, and not only dots"
+        raise ValueError(f"the name of a {kind} must have {rule}, unlike {name!r}")
+    return name
+
+
+def _absolute(file: File) -> str:
+    """The program can change its directory later."""
+    return str(Path(file).absolute()) if file else ""
 
 
 def _is_loopback(host: str) -> bool:

@@ -14,6 +14,8 @@ File = str | PathLike[str]
 
 _SELF_SIGNED = 18  # a verify code of OpenSSL
 
+_contents: dict[str, bytes] = {}
+
 
 class Trust(NamedTuple):
     """A daemon has one of these Ed25519 keys, or else a certificate of these authorities for this cluster."""
@@ -65,10 +67,13 @@ class Token(NamedTuple):
 
 
 def read_token(file: File) -> Token:
+    """A process that has given up the right to read the file keeps its last content."""
     try:
-        content = Path(file).read_bytes().removeprefix(BOM_UTF8)
+        content = _contents[str(file)] = Path(file).read_bytes().removeprefix(BOM_UTF8)
     except OSError as error:
-        raise RumorError(f"cannot read the token file {file}: {error.strerror}", "denied") from error
+        if not isinstance(error, PermissionError) or str(file) not in _contents:
+            raise RumorError(f"cannot read the token file {file}: {error.strerror}", "denied") from error
+        content = _contents[str(file)]
     # Only the comments can have other bytes than ASCII, in any encoding.
     fields: dict[bytes, list[str]] = {}
     for name, value in re.findall(rb"(?:^|[\r\n])[ \t]*(\w+)[ \t]+([!-~]+)(?!\S)", content):

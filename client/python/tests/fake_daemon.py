@@ -55,6 +55,9 @@ class FakeDaemon(ThreadingHTTPServer):
         if self.grants and "time" in query:
             self.newest_stream[process].put({"current_until": int(query["time"]) + 10 * PATIENCE * 1000})
 
+    def handle_error(self, *_: object) -> None:
+        """A client can close its connection at any time."""
+
     def next_stream(self) -> "queue.Queue[object]":
         return self.streams.get(timeout=PATIENCE)
 

@@ -224,7 +224,7 @@ class DeadlineTest(ClientTest):
             self.ends("unreachable", lambda **wait: asyncio.run(rumor_for_asyncio.delete("key", **wait)))
 
     def test_other_calls_that_occupy_the_handshakes(self) -> None:
-        self.rumor._http._handshakes[os.getpid()] = threading.Semaphore(0)
+        self.rumor._http.get()._handshakes = threading.Semaphore(0)
         self.ends("unreachable", self.rumor.broadcast, "news", "")
         self.assertEqual(self.daemon.requests, [])
 
@@ -315,10 +315,12 @@ class LeaseTest(ClientTest):
 
     def test_an_exit_ends_only_the_own_process(self) -> None:
         program = f"""if True:
-            import os, rumor
-            rumor.Rumor("{self.daemon.url}", timeout={PATIENCE}).consume("news", len, on_gap=list, name="c")
+            import os, rumor, time
+            it = rumor.Rumor("{self.daemon.url}", timeout={PATIENCE}).consume("news", len, on_gap=list, name="c")
             if os.fork():
                 os.wait()
+            while not it.connected:
+                time.sleep(0.01)
         """
         subprocess.run([sys.executable, "-B", "-c", program], cwd=Path(__file__).parents[1], check=True)
         self.assertEqual([process for process, _ in self.daemon.ended], list(reversed(self.daemon.newest_stream)))
@@ -473,7 +475,7 @@ class ConsumerTest(ClientTest):
         stream.put(record("1"))
         until(lambda: "no such process" in str(consumer.error))
         stream.put({"error": "taken over", "code": "condition_failed"})
-        consumer._thread.join(PATIENCE)
+        consumer._streams.get()._thread.join(PATIENCE)
         self.assertEqual((str(consumer.error), self.daemon.streams.qsize()), ("taken over", 0))
         self.assertEqual(self.daemon.ended, [("process-1", True)])
 
@@ -487,7 +489,7 @@ class ConsumerTest(ClientTest):
 
             def has_given_up() -> bool:
                 stream.put("")
-                return consumer._acks is None
+                return consumer._streams.get()._acks is None
 
             until(has_given_up)
             self.assertEqual(select.select([first], [], [], 0.2)[0], [])
@@ -500,9 +502,12 @@ class ConsumerTest(ClientTest):
         temporary = self.rumor.consume("news", len, on_gap=cache.clear, name="temporary")
         durable = self.rumor.consume("news", len, on_gap=list, name="durable", durable=True)
         until(lambda: temporary.connected and durable.connected)
-        with mock.patch("rumor._stream.BRIEF_SECONDS", PATIENCE):
-            if not (child := os.fork()):
-                os._exit(0 if temporary.connected and not durable.connected and not cache else 1)
+        if not (child := os.fork()):
+            try:
+                until(lambda: not cache)
+                os._exit(0 if until(lambda: temporary.connected) and not durable.connected else 1)
+            finally:
+                os._exit(2)
         self.assertEqual(os.waitpid(child, 0)[1], 0)
         opened = [(each.path, "process" in each.query) for each in self.daemon.requests if "topics" in each.query]
         self.assertEqual(opened[2:], [("/v1/consumers/temporary/records", False)])

@@ -46,6 +46,8 @@ class ClientPackagesIT {
             ruff format --no-cache --config pyproject.toml --diff . $shop
             mypy --strict --cache-dir "$1" rumor tests $shop
             python3 -m unittest discover -s tests
+            # The Python beside mypy has the newest cachetools.
+            "$(dirname "$(realpath "$(command -v mypy)")")/python3" -m unittest discover -s tests -p test_cache.py
             """, "python3", "ruff", "mypy")).containsPattern("Ran [1-9][0-9]* tests");
     }
 
@@ -57,7 +59,8 @@ class ClientPackagesIT {
     }
 
     /// The repository is a copy, because the checkout can be a source archive or have uncommitted changes. The Python
-    /// of Debian has the tools that pip would otherwise download for a build.
+    /// of Debian has the tools that pip would otherwise download for a build, and cachetools. With `-S`, Python finds
+    /// no library, and the client must work without one until it creates a cache.
     @Test
     void thePythonClientInstallsFromAWheelAndFromGit() {
         String output = run("""
@@ -67,7 +70,7 @@ class ClientPackagesIT {
             git -C repository init -q
             git -C repository add .
             git -C repository -c user.name=test -c user.email=test@example.com commit -q --no-gpg-sign -m test
-            offline='-q --no-index --no-build-isolation --no-cache-dir'
+            offline='-q --no-index --no-deps --no-build-isolation --no-cache-dir'
             /usr/bin/python3 -m venv --system-site-packages builder
             builder/bin/pip wheel $offline ./repository/client/python
             builder/bin/pip install $offline --target from-wheel rumor_client-*-py3-none-any.whl
@@ -78,9 +81,11 @@ class ClientPackagesIT {
                 PYTHONPATH=from-$source python3 -S -c 'import importlib.metadata, sys, rumor; rumor.Rumor().close()
             print(sys.argv[1], importlib.metadata.version("rumor-client"))' $source
             done
+            builder/bin/pip install --no-index rumor_client-*-py3-none-any.whl
+            builder/bin/python -c 'import rumor; print("cached", rumor.Rumor("none").cache("rows").get("key", len))'
             """, "python3", "git");
 
-        assertThat(output.lines()).contains("wheel " + VERSION, "git " + VERSION);
+        assertThat(output.lines()).contains("wheel " + VERSION, "git " + VERSION, "cached 3");
     }
 
     @Test
