@@ -31,6 +31,7 @@
     <module>client</module>
     <module>client/cli</module>
     <module>client/jobs</module>
+    <module>client/spring</module>
     <module>client/testcontainers</module>
     <module>daemon/node</module>
     <module>daemon</module>
@@ -87,6 +88,10 @@
     <grpc.version>1.86.0</grpc.version>
     <spring-boot.version>4.2.1</spring-boot.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <!-- The versions of Spring Boot 3. client/spring is compiled against them, and applications bring their own. -->
+    <spring-6.version>6.2.19</spring-6.version>
+    <servlet.version>6.0.0</servlet.version>
+    <h2.version>2.3.232</h2.version>
     <spring-cloud-consul.version>5.1.1</spring-cloud-consul.version>
     <junixsocket.version>2.10.1</junixsocket.version>
     <micronaut.version>4.10.8</micronaut.version>
@@ -203,6 +208,11 @@
       <dependency>
         <groupId>dev.rumor</groupId>
         <artifactId>rumor-jobs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
+        <artifactId>rumor-spring-boot</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -57,6 +57,11 @@
       </dependency>
       <dependency>
         <groupId>dev.rumor</groupId>
+        <artifactId>rumor-spring-boot</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
         <artifactId>rumor-testcontainers</artifactId>
         <version>${project.version}</version>
       </dependency>
