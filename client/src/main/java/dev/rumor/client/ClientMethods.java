@@ -31,6 +31,12 @@ final class ClientMethods implements ClientAccess {
     }
 
     @Override
+    public RumorClient pinConnection(RumorClient client) {
+        client.connector().pin();
+        return client;
+    }
+
+    @Override
     public RumorException timedOut(String message) {
         return RumorException.waitNotReached(message);
     }

@@ -36,6 +36,7 @@ final class Connector {
     private @Nullable CompletableFuture<PendingRequests> connecting;
 
     private boolean isClosed;
+    private boolean isPinned;
 
     /// @param candidates is asked until a daemon has answered, because a local one can appear at another address
     Connector(Supplier<List<Address>> candidates, ConnectOptions options, ClientIdentity identity) {
@@ -98,7 +99,7 @@ final class Connector {
         PendingRequests last = requests;
         if (isClosed) {
             throw RumorException.failed("the client was closed");
-        } else if (connecting == null && last != null && !last.isLost()) {
+        } else if (connecting == null && last != null && (isPinned || !last.isLost())) {
             return CompletableFuture.completedFuture(last);
         }
         connecting = connecting == null ? CompletableFuture.supplyAsync(this::connect, DaemonThreads.POOL) : connecting;
@@ -137,6 +138,15 @@ final class Connector {
 
     private void closeRequests() {
         Optional.ofNullable(requests).ifPresent(PendingRequests::close);
+    }
+
+    /// See [dev.rumor.client.internal.ClientAccess#pinConnection].
+    synchronized void pin() {
+        isPinned = true;
+    }
+
+    synchronized boolean isClosed() {
+        return isClosed;
     }
 
     void close() {

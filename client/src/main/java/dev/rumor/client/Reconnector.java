@@ -17,6 +17,11 @@ final class Reconnector<R extends AutoCloseable> {
 
     private static final Duration MIN_PAUSE = Duration.ofMillis(100);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+
+    /// Waits count a process with a lease, so it must return soon after its daemon.
+    private static final Duration MAX_LEASED_PAUSE = Duration.ofMillis(400);
+
+    private static final Duration LOG_DELAY = Duration.ofSeconds(6);
     private static final Duration TOKEN_PAUSE = Duration.ofSeconds(1);
 
     private List<Address> nodes;
@@ -117,20 +122,22 @@ final class Reconnector<R extends AutoCloseable> {
     }
 
     private void awaitNode() {
-        Duration pause = MIN_PAUSE;
+        Duration waited = Duration.ZERO;
         Duration unknownFor = Duration.ZERO;
         boolean hasLogged = false;
+        Duration pause = MIN_PAUSE;
         for (RumorException failure = connectAgain(); failure != null && !awaitClose(pause); failure = connectAgain()) {
+            waited = waited.plus(pause);
             unknownFor = isUnknownNode(failure) ? unknownFor.plus(pause) : Duration.ZERO;
             if (unknownFor.compareTo(UnknownNodeException.retryTime(options.timeout())) > 0) {
                 throw failure;
             }
             // The first line has only said that the connection was lost.
-            if (!hasLogged && pause.compareTo(MAX_PAUSE) >= 0 && !(failure.getCause() instanceof ConnectException)) {
+            if (!hasLogged && waited.compareTo(LOG_DELAY) >= 0 && !(failure.getCause() instanceof ConnectException)) {
                 hasLogged = true;
                 log.accept(failure.getMessage() + "; trying again");
             }
-            pause = pause.compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
+            pause = pause.compareTo(process == 0 ? MAX_PAUSE : MAX_LEASED_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
         }
     }
 

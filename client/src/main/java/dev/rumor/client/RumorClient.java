@@ -5,6 +5,7 @@ import dev.rumor.client.caches.ClientCaches;
 import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
 import dev.rumor.client.consumers.ConsumerMessages;
+import dev.rumor.client.consumers.FlagWatch;
 import dev.rumor.client.consumers.JobMessages;
 import dev.rumor.client.consumers.SentRecord;
 import dev.rumor.client.consumers.ValueWatch;
@@ -53,7 +54,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -97,6 +100,7 @@ public final class RumorClient implements AutoCloseable {
 
     private final Connector daemon;
     private final ClientCaches caches;
+    private final Set<Flags> openFlags = ConcurrentHashMap.newKeySet();
     private final Executor completions = new Completions(DaemonThreads.POOL);
 
     private final Object sequenceLock = new Object();
@@ -789,6 +793,33 @@ public final class RumorClient implements AutoCloseable {
         return watchValues(prefix, name, values -> {});
     }
 
+    /// Keeps typed values of a prefix in memory, as a watch with a name. It returns when it has them, when its first
+    /// attempt to connect has failed, or after five seconds. Problems are logged, and the flags keep their last
+    /// values or their defaults. An invalid value fails only the waits and deployments of its key.
+    ///
+    /// ```java
+    /// Flags flags = client.flags("flags/", "shop", Map.of("checkout", true, "limit", 10));
+    /// int limit = flags.getInt("limit");
+    /// ```
+    ///
+    /// @param name see [#watchValues(String, String, Consumer)]
+    /// @param defaults 1 to 256, by their key without the prefix: a Boolean, Integer, Long, Double or String
+    public Flags flags(String prefix, String name, Map<String, ?> defaults) {
+        FlagWatch flags = new FlagWatch(prefix, name, defaults);
+        if (daemon.hasCluster()) {
+            ClientProcess process = ClientProcess.create("", true).with(ClientProcess.Lease.SHOWN);
+            flags.start(log -> new RemoteKeySource(prefix, name, flags.keys(), process, daemon, log), () -> {
+                openFlags.remove(flags);
+                endProcess(process);
+            });
+            openFlags.add(flags);
+            if (daemon.isClosed()) {
+                flags.close();
+            }
+        }
+        return flags;
+    }
+
     // --- history
 
     /// Returns one page of the writes that the daemon has of a key or a prefix, the newest first.
@@ -1183,6 +1214,10 @@ public final class RumorClient implements AutoCloseable {
                 .getEvict();
     }
 
+    Connector connector() {
+        return daemon;
+    }
+
     /// For a request whose answer can depend on other members.
     ClientReply clusterRequest(ClientRequest.Builder request, AnsweredCase expected) {
         return request(request, RequestLimits.MAX_WAIT, expected);
@@ -1228,5 +1263,6 @@ public final class RumorClient implements AutoCloseable {
     public void close() {
         caches.close();
         daemon.close();
+        openFlags.forEach(Flags::close);
     }
 }

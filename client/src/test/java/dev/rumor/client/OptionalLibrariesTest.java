@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.wire.Library;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -13,16 +14,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Applications do not inherit Jackson, Pebble and picocli, which only the commands need.
+/// Applications do not inherit Jackson, Pebble and picocli, which only the commands need, nor Caffeine.
 class OptionalLibrariesTest {
 
-    /// Broadcasts a record at this address, and returns its id.
+    /// Broadcasts a record at this address, and returns its id and the error of a cache.
     public static final class Application implements UnaryOperator<String> {
         @Override
         public String apply(String address) {
             try (RumorClient client = RumorClient.connect(Address.parse(address), Duration.ofMinutes(1))) {
-                return client.broadcast("news", "hello".getBytes(StandardCharsets.UTF_8))
-                        .toString();
+                return client.broadcast("news", "hello".getBytes(StandardCharsets.UTF_8)) + " "
+                        + Library.findProblem(() -> client.cache("rows")).orElseThrow();
             }
         }
     }
@@ -41,7 +42,8 @@ class OptionalLibrariesTest {
                     .getConstructor()
                     .newInstance();
 
-            assertThat(application.apply(daemon.address().toString())).isEqualTo(FakeDaemon.id(1));
+            assertThat(application.apply(daemon.address().toString()))
+                    .startsWith(FakeDaemon.id(1) + " Rumor needs Caffeine for caches; add com.github.ben-manes");
         }
     }
 }

@@ -309,6 +309,19 @@ class RumorClientTest {
     }
 
     @Test
+    void aSequenceDoesNotContinueOnAnotherConnectionAfterALoss() {
+        daemon.on(BROADCAST, (request, connection) -> connection.close());
+        try (RumorClient client = connect(LONG_TIMEOUT)) {
+            CompletableFuture<Acknowledgement> lost = client.broadcastInSequence("", List.of(bytes("1")), Wait.local());
+            assertThat(failureOf(() -> throwCause(lost)).code()).isEqualTo(ErrorCode.OUTCOME_UNKNOWN);
+            daemon.on(BROADCAST, daemon::store);
+            CompletableFuture<Acknowledgement> next = client.broadcastInSequence("", List.of(bytes("2")), Wait.local());
+            assertThat(failureOf(() -> throwCause(next)).code()).isEqualTo(ErrorCode.CONDITION_FAILED);
+            assertThat(daemon.payloads()).isEmpty();
+        }
+    }
+
+    @Test
     void aSilentDaemonTimesOut() {
         daemon.on(STATUS, (request, connection) -> {});
         try (RumorClient client = connect(SHORT_TIMEOUT)) {

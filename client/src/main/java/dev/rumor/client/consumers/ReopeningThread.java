@@ -47,14 +47,21 @@ abstract class ReopeningThread<S extends Source> implements AutoCloseable {
         try {
             S first = opener.apply(this::log);
             source = first;
-            DaemonThreads.start("rumor-callbacks", () -> run(first));
+            DaemonThreads.start("rumor-callbacks", () -> run(first, () -> {}));
         } catch (RumorException failure) {
             close(); // the daemon may count the process already
             throw failure;
         }
     }
 
-    private void run(S first) {
+    /// Like [#start], but also repeats the first attempt.
+    ///
+    /// @param onFailure runs after each failure
+    final void startInBackground(Runnable onFailure) {
+        DaemonThreads.start("rumor-callbacks", () -> run(null, onFailure));
+    }
+
+    private void run(@Nullable S first, Runnable onFailure) {
         try {
             String logged = "";
             for (Optional<RumorException> failure = attempt(first);
@@ -66,6 +73,7 @@ abstract class ReopeningThread<S extends Source> implements AutoCloseable {
                     log(reason + (isFinal ? "" : "; trying again"));
                 }
                 logged = reason;
+                onFailure.run();
                 if (isFinal || !pause()) {
                     return;
                 }
@@ -122,7 +130,7 @@ abstract class ReopeningThread<S extends Source> implements AutoCloseable {
         }
     }
 
-    private void log(String message) {
+    final void log(String message) {
         LOG.log(Level.WARNING, subject + ": " + message);
     }
 

@@ -36,21 +36,29 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
         void acknowledge(String cursor, String refusal, List<String> refusedKeys);
     }
 
+    /// Accepts values, except for the keys that it returns with their reasons. It refuses all values if it throws.
+    interface Listener {
+        Map<String, String> accept(Map<String, KeyValue> values);
+    }
+
+    private static final Duration START_TIME = Duration.ofSeconds(5);
+
     private final String prefix;
-    private final Consumer<Map<String, KeyValue>> onChange;
+    private final Listener onChange;
     private final CountDownLatch accepted = new CountDownLatch(1);
     private volatile Map<String, KeyValue> shown = Map.of();
     private volatile String refusal = "";
+    private Map<String, String> invalidKeys = Map.of();
 
     private ValueWatch(
             String prefix,
             String name,
             Function<Consumer<String>, KeySource> opener,
             Runnable endProcess,
-            Consumer<Map<String, KeyValue>> onChange) {
+            Listener onChange) {
         super("the watch " + ConsumerOptions.checkName(name, "a watch"), opener, endProcess);
         this.prefix = Objects.requireNonNull(prefix, "prefix");
-        this.onChange = Objects.requireNonNull(onChange, "onChange");
+        this.onChange = onChange;
     }
 
     /// Waits for values that the application accepts, because a rollout withdraws refused ones within moments.
@@ -64,7 +72,11 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
             Runnable endProcess,
             Consumer<Map<String, KeyValue>> onChange,
             Duration timeout) {
-        ValueWatch watch = new ValueWatch(prefix, name, opener, endProcess, onChange);
+        Objects.requireNonNull(onChange, "onChange");
+        ValueWatch watch = new ValueWatch(prefix, name, opener, endProcess, values -> {
+            onChange.accept(values);
+            return Map.of();
+        });
         watch.start();
         try {
             if (watch.accepted.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -85,6 +97,27 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
                         ErrorCode.INVALID, "the watch " + name + " has refused the current values: " + watch.refusal);
     }
 
+    /// Returns when the listener has the values, when the first attempt has failed, or after five seconds.
+    static ValueWatch startAnyway(
+            String prefix,
+            String name,
+            Function<Consumer<String>, KeySource> opener,
+            Runnable endProcess,
+            Listener onChange) {
+        ValueWatch watch = new ValueWatch(prefix, name, opener, endProcess, onChange);
+        watch.startInBackground(watch.accepted::countDown);
+        try {
+            if (watch.accepted.await(START_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
+                watch.awaitLease();
+            } else {
+                watch.log("no values within " + Quantity.format(START_TIME) + "; using the defaults meanwhile");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return watch;
+    }
+
     @Override
     void read(KeySource source, boolean isFirst) {
         Map<String, KeyValue> received = new TreeMap<>();
@@ -101,7 +134,8 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
             } else if (next.get() instanceof KeyEvent.Live live) {
                 refusal = hasChanged ? offer(received) : refusal;
                 hasChanged = false;
-                source.acknowledge(live.cursor(), refusal, List.of());
+                source.acknowledge(
+                        live.cursor(), refusal.isEmpty() ? reasons() : refusal, List.copyOf(invalidKeys.keySet()));
                 if (refusal.isEmpty()) {
                     accepted.countDown();
                 }
@@ -115,11 +149,24 @@ public final class ValueWatch extends ReopeningThread<ValueWatch.KeySource> impl
             return "";
         }
         Map<String, KeyValue> values = Collections.unmodifiableMap(new TreeMap<>(received));
-        Optional<String> failure = call(() -> onChange.accept(values));
+        Optional<String> failure = call(() -> noteInvalid(onChange.accept(values)));
         shown = failure.isEmpty() ? values : shown;
         return failure.map(reason ->
                         Outcome.failed(reason.isEmpty() ? "refused" : reason).text())
                 .orElse("");
+    }
+
+    private void noteInvalid(Map<String, String> keys) {
+        keys.forEach((key, reason) -> {
+            if (!invalidKeys.containsKey(key)) {
+                log(reason + "; keeping its earlier value");
+            }
+        });
+        invalidKeys = keys;
+    }
+
+    private String reasons() {
+        return Outcome.failed(String.join("; ", invalidKeys.values())).text();
     }
 
     @Override

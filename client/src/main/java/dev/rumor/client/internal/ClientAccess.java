@@ -37,6 +37,9 @@ public interface ClientAccess {
     /// Waits for a record that the daemon may have lost since it has confirmed it.
     Handling awaitHandling(RumorClient client, SentRecord sent, Duration within);
 
+    /// Makes all requests fail after a lost connection, for a command that must notice each restart of its daemon.
+    RumorClient pinConnection(RumorClient client);
+
     /// A request has reached its deadline, and may have had its effect.
     RumorException timedOut(String message);
 

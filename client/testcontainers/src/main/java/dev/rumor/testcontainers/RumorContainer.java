@@ -93,8 +93,8 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
         return new Address(getHost(), getMappedPort(Address.DEFAULT_PORT));
     }
 
-    /// Returns a connected client, which [#stop] closes. All calls return the same client until it is closed or has
-    /// lost its connection, so call this method again after a restart.
+    /// Returns a connected client, which [#stop] closes. All calls return the same client until it is closed, or
+    /// its daemon does not answer.
     ///
     /// @throws IllegalStateException if the daemon is not running
     public synchronized RumorClient client() {

@@ -3,6 +3,7 @@ package dev.rumor.node;
 import dev.rumor.api.Callbacks;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.Flags;
 import dev.rumor.client.Handling;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReceivedRecord;
@@ -13,6 +14,7 @@ import dev.rumor.client.caches.CacheNode;
 import dev.rumor.client.caches.ClientCaches;
 import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
+import dev.rumor.client.consumers.FlagWatch;
 import dev.rumor.client.consumers.StreamLease;
 import dev.rumor.client.consumers.ValueWatch;
 import java.time.Duration;
@@ -70,6 +72,17 @@ final class EmbeddedPrograms implements CacheNode {
                 START_TIME);
         closers.put(process, watch::close);
         return watch;
+    }
+
+    Flags flags(String prefix, String name, Map<String, ?> defaults) {
+        FlagWatch flags = new FlagWatch(prefix, name, defaults);
+        ClientProcess process = ClientProcess.create("", true).with(ClientProcess.Lease.SHOWN);
+        flags.start(_ -> new EmbeddedKeySource(session, prefix, name, flags.keys(), process), () -> end(process));
+        closers.put(process, flags::close);
+        if (session.isStopped()) {
+            flags.close();
+        }
+        return flags;
     }
 
     static void renew(EmbeddedSession session, ClientProcess process, StreamLease lease, long timeMillis) {

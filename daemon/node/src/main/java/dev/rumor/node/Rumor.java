@@ -21,6 +21,7 @@ import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Flags;
 import dev.rumor.client.Handling;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
@@ -434,6 +435,11 @@ public final class Rumor implements AutoCloseable {
     /// Like [#watchValues(String, String, Consumer)], and accepts all values.
     public WatchedValues watchValues(String prefix, String name) {
         return watchValues(prefix, name, _ -> {});
+    }
+
+    /// See [dev.rumor.client.RumorClient#flags]. The flags keep their last values when the node stops.
+    public Flags flags(String prefix, String name, Map<String, ?> defaults) {
+        return programs.flags(prefix, name, defaults);
     }
 
     // --- history

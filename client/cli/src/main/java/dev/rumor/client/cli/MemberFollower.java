@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.Member;
@@ -51,7 +53,7 @@ final class MemberFollower {
         stdio.out().flush();
         boolean wasRefused = false;
         while (true) {
-            try (RumorClient client = node.connect()) {
+            try (RumorClient client = ACCESS.pinConnection(node.connect())) {
                 awaitCluster(client);
                 wasRefused = false;
                 follow(client);

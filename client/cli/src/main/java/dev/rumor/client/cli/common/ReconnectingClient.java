@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.common;
 
+import static dev.rumor.client.internal.ClientAccess.ACCESS;
+
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
@@ -8,7 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/// A client that is replaced when its daemon has restarted. This class repeats no request of its callers.
+/// A client that is replaced when its daemon has restarted. Unlike a [RumorClient], it waits for the daemon, and lets
+/// its caller choose and check the next one. This class repeats no request of its callers.
 @NullMarked
 public final class ReconnectingClient implements AutoCloseable {
 
@@ -23,9 +26,9 @@ public final class ReconnectingClient implements AutoCloseable {
 
     /// Fails at once if no daemon can be reached.
     public ReconnectingClient(Supplier<RumorClient> connect, Consumer<String> log) {
-        this.connect = connect;
+        this.connect = () -> ACCESS.pinConnection(connect.get());
         this.log = log;
-        this.client = connect.get();
+        this.client = this.connect.get();
     }
 
     public RumorClient current() {
