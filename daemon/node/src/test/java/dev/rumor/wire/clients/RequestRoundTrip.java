@@ -74,6 +74,12 @@ public final class RequestRoundTrip {
                         .addRecordsBuilder()
                         .setTopic(handled.topic())
                         .setPayload(ByteString.copyFrom(handled.payload()));
+            case Request.CachePurge purge ->
+                request.getBroadcastBuilder()
+                        .setHandledWithinMs((int) purge.within().toMillis())
+                        .getPurgeBuilder()
+                        .setCache(purge.cache())
+                        .addAllKeys(purge.keys());
             case Request.Versions versions -> request.setVersions(versions(versions));
             case Request.Service service -> request.setService(ClientSide.encode(service.change()));
             case Request.Catalog catalog ->
@@ -107,6 +113,7 @@ public final class RequestRoundTrip {
                 gate.failure()
                         .ifPresent(request.getGateBuilder()
                                 .setCursor(gate.cursor())
+                                .addAllRefused(gate.refused())
                                 .setOutput(gate.output())::setFailure);
             case Request.Faulty faulty -> throw new IllegalArgumentException("not a valid request: " + faulty);
         }
