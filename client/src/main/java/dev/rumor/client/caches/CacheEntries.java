@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +28,11 @@ final class CacheEntries<V extends @Nullable Object> {
     /// Counts the purges by the hash of their key, so that a [#miss] needs no entry. The length is a prime.
     private final int[] purges = new int[1_021];
 
-    CacheEntries(CacheOptions options) {
+    CacheEntries(CacheOptions options, LongSupplier nanos) {
         values = Caffeine.newBuilder()
                 .maximumSize(options.maxEntries())
                 .expireAfterWrite(options.ttl())
+                .ticker(nanos::getAsLong)
                 .build();
     }
 

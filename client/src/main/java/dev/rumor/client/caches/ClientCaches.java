@@ -1,6 +1,7 @@
 package dev.rumor.client.caches;
 
 import dev.rumor.client.CacheOptions;
+import dev.rumor.client.consumers.ProcessClock;
 import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.wire.CachePurges;
 import dev.rumor.client.wire.Library;
@@ -56,7 +57,9 @@ public final class ClientCaches {
     private ProcessCache<?> create(String name, CacheOptions options) {
         String topic = CachePurges.topic(name);
         Library.checkCaffeine();
-        ProcessCache<?> cache = new ProcessCache<>(options, purger(name, options));
+        boolean checksLease = node != null && !options.servesStale();
+        ProcessCache<?> cache = new ProcessCache<>(
+                options, purger(name, options), checksLease ? ProcessClock.SYSTEM::lastNanos : System::nanoTime);
         if (isStopped) {
             cache.close();
         } else if (node == null) {

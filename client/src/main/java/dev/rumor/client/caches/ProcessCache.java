@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ public final class ProcessCache<V extends @Nullable Object> implements Cache<V> 
 
     final CacheOptions options;
     private final Consumer<List<String>> purgeOthers;
+    private final LongSupplier nanos;
     private final LongAdder hits = new LongAdder();
     private final LongAdder misses = new LongAdder();
     private final LongAdder bypassed = new LongAdder();
@@ -37,10 +39,12 @@ public final class ProcessCache<V extends @Nullable Object> implements Cache<V> 
     private volatile boolean isClosed;
 
     /// @param purgeOthers returns when the purge is confirmed
-    ProcessCache(CacheOptions options, Consumer<List<String>> purgeOthers) {
+    /// @param nanos the clock for the time to live
+    ProcessCache(CacheOptions options, Consumer<List<String>> purgeOthers, LongSupplier nanos) {
+        this.nanos = nanos;
         this.options = options;
         this.purgeOthers = purgeOthers;
-        this.entries = new CacheEntries<>(options);
+        this.entries = new CacheEntries<>(options, nanos);
     }
 
     @Override
@@ -122,7 +126,7 @@ public final class ProcessCache<V extends @Nullable Object> implements Cache<V> 
     /// Acts only on this process. The empty key stands for all.
     void forget(String key) {
         if (key.isEmpty()) {
-            entries = new CacheEntries<>(options);
+            entries = new CacheEntries<>(options, nanos);
         } else {
             entries.purge(key);
         }

@@ -7,9 +7,9 @@ import org.jspecify.annotations.NullMarked;
 /// The clock for leases. The monotonic clock stands still while the host is suspended, and the wall clock can be set
 /// back. So this one is the monotonic clock plus the forward jumps of the wall clock.
 @NullMarked
-final class ProcessClock {
+public final class ProcessClock {
 
-    static final ProcessClock SYSTEM =
+    public static final ProcessClock SYSTEM =
             new ProcessClock(() -> Math.floorDiv(System.nanoTime(), 1_000_000), System::currentTimeMillis);
 
     /// A smaller change can come from reading one clock after the other.
@@ -22,11 +22,17 @@ final class ProcessClock {
     private final LongSupplier monotonic;
     private final LongSupplier wall;
     private final AtomicReference<State> state;
+    private volatile long lastMillis;
 
     ProcessClock(LongSupplier monotonic, LongSupplier wall) {
         this.monotonic = monotonic;
         this.wall = wall;
         this.state = new AtomicReference<>(new State(wall.getAsLong() - monotonic.getAsLong(), 0));
+    }
+
+    /// The time of the last check of a lease. It saves a cache a third reading of a clock for each hit.
+    public long lastNanos() {
+        return lastMillis * 1_000_000;
     }
 
     long millis() {
@@ -35,7 +41,11 @@ final class ProcessClock {
             long now = monotonic.getAsLong();
             long jump = wall.getAsLong() - now - known.offset;
             if (Math.abs(jump) < MIN_JUMP_MILLIS) {
-                return now + known.jumped;
+                long millis = now + known.jumped;
+                if (millis != lastMillis) {
+                    lastMillis = millis; // a write at each read would slow down all other threads
+                }
+                return millis;
             }
             state.compareAndSet(known, new State(known.offset + jump, known.jumped + Math.max(jump, 0)));
         }

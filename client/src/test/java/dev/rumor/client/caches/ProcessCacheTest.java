@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -24,10 +24,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ProcessCacheTest {
 
     private final List<List<String>> sent = new CopyOnWriteArrayList<>();
+    private final AtomicLong nanos = new AtomicLong();
     private final ProcessCache<String> cache = connected(CacheOptions.defaults());
 
     private ProcessCache<String> connected(CacheOptions options) {
-        ProcessCache<String> created = new ProcessCache<>(options, sent::add);
+        ProcessCache<String> created = new ProcessCache<>(options, sent::add, nanos::get);
         created.leaseBegins(() -> true);
         return created;
     }
@@ -187,11 +188,11 @@ class ProcessCacheTest {
         IntStream.range(0, 100).forEach(k -> small.get("k" + k, key -> key));
         assertThat(small.stats().size()).isEqualTo(10);
 
-        ProcessCache<String> brief = connected(CacheOptions.defaults().ttl(Duration.ofMillis(1)));
-        AtomicInteger loads = new AtomicInteger();
-        patiently()
-                .until(() ->
-                        brief.get("a", key -> "v" + loads.incrementAndGet()).equals("v2"));
+        cache.get("a", key -> "old");
+        nanos.addAndGet(Duration.ofSeconds(299).toNanos());
+        assertThat(cache.get("a", key -> "new")).isEqualTo("old");
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        assertThat(cache.get("a", key -> "new")).isEqualTo("new");
     }
 
     @Test

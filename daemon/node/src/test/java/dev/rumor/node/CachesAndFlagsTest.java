@@ -12,6 +12,7 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.RumorClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -76,6 +77,15 @@ class CachesAndFlagsTest {
         caches.getFirst()
                 .purge(IntStream.range(0, 100_000).mapToObj(k -> "k" + k).toList());
         assertThat(read(caches, "cleared")).containsOnly("cleared");
+    }
+
+    @Test
+    void aValueExpires() {
+        for (Cache<String> each : caches(OPTIONS.ttl(Duration.ofMillis(20)))) {
+            await().until(each::isConnected);
+            each.get("a", _ -> "old");
+            await().until(() -> each.get("a", _ -> "new").equals("new"));
+        }
     }
 
     @Test
