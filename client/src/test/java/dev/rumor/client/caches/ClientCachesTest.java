@@ -12,6 +12,9 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.caches.FakeCacheNode.FakeLink;
 import dev.rumor.client.consumers.ClientProcess.Lease;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -66,6 +69,25 @@ class ClientCachesTest {
         link.lease.grant();
         assertThat(read(rows, "4")).isEqualTo("3");
         assertThat(rows.stats().bypassed()).isEqualTo(2);
+    }
+
+    @Test
+    void aFailureIsLoggedOnceAndOnlyAfterARead() {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("dev.rumor.client");
+        logger.setFilter(line -> lines.add(line.getMessage()));
+        try {
+            node.outage = RumorException.of(ErrorCode.QUOTA, "a unique reason");
+            Cache<String> rows = cache("rows");
+            patiently().until(() -> node.failures.get() > 1);
+            assertThat(lines).noneMatch(each -> each.contains("a unique reason"));
+            read(rows, "value");
+            int before = node.failures.get();
+            patiently().until(() -> node.failures.get() > before + 2);
+            assertThat(lines).containsOnlyOnce("the consumer caches has no lease: a unique reason; trying again");
+        } finally {
+            logger.setFilter(null);
+        }
     }
 
     @Test

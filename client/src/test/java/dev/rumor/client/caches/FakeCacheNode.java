@@ -25,6 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
@@ -102,6 +103,8 @@ final class FakeCacheNode implements CacheNode {
     /// Unless it is null, each opening and each end fails with it.
     volatile RumorException outage;
 
+    final AtomicInteger failures = new AtomicInteger();
+
     private final BlockingQueue<FakeLink> links = new LinkedBlockingQueue<>();
 
     @Override
@@ -119,6 +122,7 @@ final class FakeCacheNode implements CacheNode {
     private void throwOutage() {
         RumorException failure = outage;
         if (failure != null) {
+            failures.incrementAndGet();
             throw failure;
         }
     }

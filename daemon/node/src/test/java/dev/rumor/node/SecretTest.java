@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.Cache;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
+import dev.rumor.client.Flags;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
@@ -59,10 +61,13 @@ class SecretTest {
     }
 
     private static RumorClient connect(Address address, Path secret) throws IOException {
+        return RumorClient.connect(address, new ConnectOptions(TIMEOUT, Credentials.token(writeToken(secret))));
+    }
+
+    private static Path writeToken(Path secret) throws IOException {
         Token token =
                 TOKEN.withTrust(Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
-        Path tokenFile = Files.writeString(secret.resolveSibling("ops.token"), token.encode());
-        return RumorClient.connect(address, new ConnectOptions(TIMEOUT, Credentials.token(tokenFile)));
+        return Files.writeString(secret.resolveSibling("ops.token"), token.encode());
     }
 
     private Rumor startSecured(String name, Rumor... seed) throws IOException {
@@ -72,6 +77,20 @@ class SecretTest {
                 seed.length == 0
                         ? Map.of("secret-file", file.toString(), "access-file", access.toString())
                         : Map.of("secret-file", file.toString(), "seeds", TestNodes.address(seed[0])));
+    }
+
+    @Test
+    void aTokenFileCanAppearAfterTheStartOfAClient() throws IOException {
+        String node = TestNodes.address(startSecured("n1"));
+        String token = directory.resolve("ops.token").toString();
+        try (RumorClient client = RumorClient.create(Map.of("RUMOR_NODE", node, "RUMOR_TOKEN_FILE", token))) {
+            Cache<String> rows = client.cache("rows");
+            Flags flags = client.flags("flags/", "shop", Map.of("limit", 10));
+            assertThatThrownBy(client::status).hasMessageContaining("ops.token");
+            writeToken(file);
+            await().until(() -> rows.isConnected() && flags.isConnected());
+            assertThat(client.members()).hasSize(1);
+        }
     }
 
     @Test
