@@ -104,7 +104,9 @@ class Cache {
   }
 
   /** @param {unknown} keys @param {PurgeOptions} options */
-  async purge(keys, { within = 10_000, signal } = {}) {
+  async purge(keys, options = {}) {
+    if (typeof options !== 'object') throw new TypeError('purge takes one key or an array of keys, and then options');
+    const { within = 10_000, signal } = options;
     const [limit, abort] = [duration('within', within), checkSignal(signal)];
     const ids = new Batch().add(idsOf(keys)).keys;
     if (!ids.size) return;

@@ -79,7 +79,7 @@ async function flags(context, prefix, { name, defaults, signal }) {
 
 /** @param {unknown} defaults @returns {Values} */
 function checkDefaults(defaults) {
-  const entries = typeof defaults === 'object' ? Object.entries(defaults ?? {}) : [];
+  const entries = typeof defaults === 'object' && !Array.isArray(defaults) ? Object.entries(defaults ?? {}) : [];
   if (!entries.length || entries.length > MAX_FLAGS) {
     throw new TypeError(`defaults must be an object with 1 to ${MAX_FLAGS} flags, but it has ${entries.length}`);
   }

@@ -1,45 +1,26 @@
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { getEventListeners, once } from 'node:events';
+import { rmSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, test } from 'node:test';
+import { beforeEach, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { Rumor } from '../lib/client.js';
 import { now } from '../lib/lease.js';
 import { Settings } from '../lib/settings.js';
 import { Token } from '../lib/token.js';
 import { CURRENT, FakeDaemon, TRICKLE, until } from './fake-daemon.mjs';
+import { daemon, directory, rumor, runProgram, useClient, warnings } from './fixture.mjs';
 
 const LOCAL_TOKEN = `bearer secret\nserver ${'A'.repeat(43)}\nnode 127.0.0.1:`;
 const options = { name: 'c', onGap() {} };
 const record = (id = '1', payload = 'text') => ({ id, topic: 'news', payload, ack: id });
 
-let directory = '';
 let tokenFile = '';
-/** @type {FakeDaemon} */
-let daemon;
-/** @type {import('../lib/types.js').Rumor} */
-let rumor;
 
-beforeEach(async () => {
-  directory = mkdtempSync(join(tmpdir(), 'rumor-'));
+beforeEach(() => {
   tokenFile = join(directory, 'web.token');
-  process.env = { RUMOR_DATA_DIR: directory };
-  // The host of the test can have the secret of a real daemon.
-  writeFileSync(join(directory, 'unsecured-1'), '');
-  daemon = await new FakeDaemon().start();
-  rumor = new Rumor({ url: daemon.url, timeout: 60_000, logger: { warn() {} } });
-});
-
-afterEach(async () => {
-  await rumor.close();
-  daemon.close();
-  rmSync(directory, { recursive: true });
 });
 
 test('finds the daemon', () => {
@@ -70,7 +51,7 @@ test('reads token files', () => {
 });
 
 test('rereads a rotated token', async () => {
-  rumor = new Rumor({ url: daemon.url, tokenFile });
+  useClient({ tokenFile });
   for (const bearer of ['old', 'new']) {
     writeFileSync(tokenFile, `bearer ${bearer}\n`);
     await rumor.set('key', 'value');
@@ -147,7 +128,7 @@ test('a burst shares connections, and fails together', async () => {
   assert.ok((await burst()).every(each => each.status === 'fulfilled'));
   assert.ok(new Set(daemon.requests.map(each => each.port)).size < 250);
   await rumor.close();
-  rumor = new Rumor({ url: daemon.url, tokenFile });
+  useClient({ tokenFile });
   const errors = (await burst()).map(each => each.status === 'rejected' && each.reason.code);
   assert.deepEqual([...new Set(errors)], ['denied']);
 });
@@ -232,7 +213,7 @@ test(
     context.after(() => hung.close());
     await once(hung, 'listening');
     const { port } = /** @type {import('node:net').AddressInfo} */ (hung.address());
-    rumor = new Rumor({ url: `https://127.0.0.1:${port}`, timeout: 60_000 });
+    useClient({ url: `https://127.0.0.1:${port}` });
     /** @type {number[]} */
     const ended = [];
     const calls = [100, 50_000, 50_001, 1].map(within =>
@@ -425,11 +406,7 @@ test('a failed start ends the process', async () => {
 
 test('an exit without close ends the process', async () => {
   for (const end of ['process.exit(1)', 'throw new Error()']) {
-    const program = `
-      import { Rumor } from '${new URL('../lib/client.js', import.meta.url)}';
-      await new Rumor({ url: '${daemon.url}', timeout: 60_000 }).consume('news', String, { name: 'c', onGap() {} });
-      ${end}`;
-    const run = promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], { env: process.env });
+    const run = runProgram(`await rumor.consume('news', String, { name: 'c', onGap() {} }); ${end}`);
     await assert.rejects(run, { code: 1 });
     assert.equal((await until(() => daemon.ended.shift()))[0], 'process-1');
   }
@@ -440,7 +417,7 @@ test('keeps calling without a readable token, also during a callback', async () 
   const anonymousCalls = () =>
     daemon.requests.filter(each => !each.authorization).map(each => each.query.get('process'));
   writeFileSync(tokenFile, 'bearer valid\n');
-  rumor = new Rumor({ url: daemon.url, tokenFile, timeout: 60_000, logger: { warn() {} } });
+  useClient({ tokenFile });
   daemon.firstLines = [CURRENT, record()];
   const consumer = await rumor.consume('news', () => until(() => mayEnd), options);
   rmSync(tokenFile);
@@ -465,9 +442,7 @@ test('a refused acknowledgement does not hide a takeover', async () => {
 
 test('keeps its connection open until it has another', async () => {
   writeFileSync(tokenFile, 'bearer valid\n');
-  /** @type {string[]} */
-  const warnings = [];
-  rumor = new Rumor({ url: daemon.url, tokenFile, timeout: 60_000, logger: { warn: text => warnings.push(text) } });
+  useClient({ tokenFile });
   await rumor.consume('news', String, options);
   const stream = await daemon.nextStream();
   rmSync(tokenFile);
@@ -499,4 +474,99 @@ test('a watch changes at once, and keeps its values after a refusal', async () =
     assert.deepEqual([await daemon.nextAck(), [...flags]], [[value, outcome], [['b', visible]]]);
   }
   assert.deepEqual(seen, [[['b', '1']], [['b', 'x']], [['b', '2']]]);
+});
+
+test('a consumer keeps the program alive, also without a daemon', async () => {
+  const run = runProgram(`
+    const consumer = await rumor.consume('news', () => console.log('handled') ?? void consumer.close(), { name: 'c', onGap() {} });`);
+  await until(() => daemon.requests.some(each => each.path.endsWith('/ack')));
+  daemon.firstLines = [CURRENT, record()];
+  (await daemon.nextStream()).end();
+  assert.equal((await run).stdout, 'handled\n');
+});
+
+test('an aborted signal prevents each request', async () => {
+  const signal = AbortSignal.abort(new Error('too late'));
+  const calls = [
+    rumor.get('key', { signal }),
+    rumor.list('', { signal }),
+    rumor.set('key', 'value', { signal, wait: 'handled' }),
+    rumor.delete('key', { signal }),
+    rumor.broadcast('news', '', { signal }),
+    rumor.broadcastMany([['news', '']], { signal }),
+    rumor.consume('news', String, { ...options, signal }),
+    rumor.watch('f/', { signal }),
+    rumor.flags('f/', { name: 'w', defaults: { a: 1 }, signal }),
+  ];
+  await Promise.all(calls.map(each => assert.rejects(each, signal.reason)));
+  // @ts-expect-error: JavaScript can pass it
+  await assert.rejects(rumor.get('key', { signal: new AbortController() }), /must be an AbortSignal/);
+  assert.deepEqual(daemon.requests, []);
+});
+
+test('an abort shows how far a call has come', async () => {
+  /** @param {number} count @param {(signal: AbortSignal) => Promise<unknown>} call */
+  function abortAtRequest(count, call) {
+    const controller = new AbortController();
+    void until(() => daemon.requests.length >= count).then(() => controller.abort());
+    return call(controller.signal);
+  }
+  daemon.answers = [TRICKLE, TRICKLE, [201, { id: 'n1~a/7' }], TRICKLE];
+  await assert.rejects(
+    abortAtRequest(1, signal => rumor.get('key', { signal })),
+    { name: 'AbortError' },
+  );
+  await assert.rejects(
+    abortAtRequest(2, signal => rumor.set('key', '', { signal })),
+    { code: 'outcome_unknown' },
+  );
+  await assert.rejects(
+    abortAtRequest(4, signal => rumor.set('key', '', { signal, wait: 'handled' })),
+    { name: 'WaitError', id: 'n1~a/7' },
+  );
+  daemon.firstLines = [''];
+  await assert.rejects(
+    abortAtRequest(5, signal => rumor.watch('f/', { signal })),
+    { name: 'AbortError' },
+  );
+});
+
+test('a write that is aborted during its handshake is not sent', async () => {
+  const controller = new AbortController();
+  const call = rumor.set('key', 'aborted', { signal: controller.signal });
+  controller.abort();
+  await assert.rejects(call, { name: 'AbortError' });
+  await rumor.set('key', 'sent');
+  assert.deepEqual(
+    daemon.requests.map(each => each.body),
+    ['sent'],
+  );
+});
+
+test('a signal closes a consumer, and keeps no listener', async () => {
+  const controller = new AbortController();
+  const { signal } = controller;
+  await rumor.set('key', '', { signal });
+  await rumor.cache('rows').purge('key', { signal });
+  await (await rumor.consume('news', String, { ...options, signal })).close();
+  assert.deepEqual(getEventListeners(signal, 'abort'), []);
+  const consumer = await rumor.consume('news', String, { ...options, signal });
+  controller.abort();
+  assert.equal(consumer.connected, false);
+  await until(() => daemon.ended.length === 2);
+});
+
+test('only open copies of a stream cause a warning', async () => {
+  for (let count = 0; count < 3; count++) await (await rumor.consume('news', String, options)).close();
+  for (const name of ['a', 'a', 'b', 'c']) await rumor.consume('news', String, { ...options, name });
+  assert.deepEqual(warnings, []);
+  for (let count = 0; count < 2; count++) await rumor.consume('news', String, { ...options, name: 'a' });
+  assert.match(warnings.join('\n'), /^rumor: this process has opened the consumer 'a' 3 times.*$/);
+});
+
+test('without a cluster, each request names the setting', async () => {
+  process.env = { RUMOR_URL: 'none', RUMOR_NODE: 'not valid' };
+  useClient({ url: undefined });
+  const calls = [rumor.get('key'), rumor.set('key', ''), rumor.watch('f/'), rumor.consume('news', String, options)];
+  await Promise.all(calls.map(each => assert.rejects(each, { code: 'invalid', message: /RUMOR_URL.*'none'/ })));
 });

@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 
+const STORED = { id: 'n1~a/1' };
 export const CURRENT = { current: true };
 /** @type {[number, unknown]} An answer whose body never ends, although a byte arrives every 50 ms. */
 export const TRICKLE = [-1, ''];
@@ -20,7 +21,7 @@ export async function until(condition) {
 
 export class FakeDaemon {
   url = '';
-  /** @type {{ query: URLSearchParams, body: string, authorization?: string, port?: number }[]} */
+  /** @type {{ path: string, query: URLSearchParams, body: string, authorization?: string, port?: number }[]} */
   requests = [];
   /** @type {[number, unknown][]} The status and the body for each next request that is no stream. 0 closes the connection. */
   answers = [];
@@ -33,6 +34,12 @@ export class FakeDaemon {
   /** @type {{ send(...lines: unknown[]): void, end(): void, isOpen(): boolean }[]} */
   streams = [];
   streamDelay = 0;
+  /** @type {[number, unknown] | undefined} The answer to all requests. */
+  refusal;
+  /** Whether a purge waits until the test answers it. */
+  holdsPurges = false;
+  /** @type {{ keys: string[] | 'all', within: number, answer(status?: number, body?: object): void }[]} */
+  purges = [];
   /** Whether each request with a time gets a lease, which outlasts the test. */
   grants = true;
   /** @type {[string, boolean][]} The ended processes, and whether the newest stream was still open. */
@@ -45,9 +52,25 @@ export class FakeDaemon {
   #server = createServer(async (request, response) => {
     const { pathname, searchParams: query } = new URL(request.url ?? '', this.url);
     const body = await text(request);
-    this.requests.push({ query, body, authorization: request.headers.authorization, port: request.socket.remotePort });
+    const { authorization } = request.headers;
+    this.requests.push({ path: pathname, query, body, authorization, port: request.socket.remotePort });
+    /** @param {number} status @param {unknown} answer */
+    const respond = (status, answer) =>
+      void (status
+        ? response.writeHead(status, this.headers).end(typeof answer === 'string' ? answer : JSON.stringify(answer))
+        : response.destroy());
+    if (this.refusal) return respond(...this.refusal);
+    if (this.holdsPurges && pathname.startsWith('/v1/caches/')) {
+      const keys = pathname.endsWith('/clear') ? 'all' : JSON.parse(body);
+      const within = parseInt(query.get('within') ?? '');
+      return void this.purges.push({
+        keys,
+        within,
+        answer: (status = 201, answer = STORED) => respond(status, answer),
+      });
+    }
     if (/\/(records|keys)$/.test(pathname)) {
-      await setTimeout(this.streamDelay);
+      await setTimeout(this.streamDelay, undefined, { ref: false });
       response.writeHead(200, pathname === '/v1/keys' ? {} : { 'rumor-process': 'process-1' });
       /** @param {unknown[]} lines */
       const send = (...lines) =>
@@ -59,14 +82,13 @@ export class FakeDaemon {
     if (pathname.startsWith('/v1/processes/')) this.ended.push([pathname.split('/')[3], !!this.#newest?.isOpen()]);
     const hasIds = pathname.endsWith('/ack') && body;
     if (hasIds) this.acks.push([body, query.get('outcome')]);
-    const [status, answer] = (hasIds ? this.answersToIds : this.answers).shift() ?? [200, { id: 'n1~a/1' }];
-    if (!status) return response.destroy();
+    const [status, answer] = (hasIds ? this.answersToIds : this.answers).shift() ?? [200, STORED];
     if (status === TRICKLE[0]) {
       for (; !response.destroyed; await setTimeout(50)) response.write(' ');
       return;
     }
-    response.writeHead(status, this.headers).end(typeof answer === 'string' ? answer : JSON.stringify(answer));
-    this.#grant(query);
+    respond(status, answer);
+    if (status) this.#grant(query);
   });
 
   /** @param {URLSearchParams} query */
@@ -81,6 +103,7 @@ export class FakeDaemon {
   }
 
   nextAck = () => until(() => this.acks.shift());
+  nextPurge = () => until(() => this.purges.shift());
   nextStream = () => until(() => this.streams.shift());
   close = () => this.#server.close().closeAllConnections();
 }

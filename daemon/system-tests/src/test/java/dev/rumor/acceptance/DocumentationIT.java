@@ -2,6 +2,7 @@ package dev.rumor.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.clients.NodeClient;
 import dev.rumor.containers.ProductionIT;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
@@ -84,7 +85,7 @@ class DocumentationIT {
         Path client = home.resolveSibling("node_modules/rumor-client");
         if (page.blocks("js").anyMatch(block -> block.text().contains("'rumor-client'")) && !Files.exists(client)) {
             Files.createDirectories(client.getParent());
-            Files.createSymbolicLink(client, Checkout.ROOT.resolve("client/node"));
+            Files.createSymbolicLink(client, NodeClient.installed());
         }
     }
 

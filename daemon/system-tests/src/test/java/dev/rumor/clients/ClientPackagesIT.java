@@ -3,10 +3,7 @@ package dev.rumor.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.OutsideProject;
-import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -31,12 +28,6 @@ class ClientPackagesIT {
         return ExternalTool.required("bash").run("", "-euc", "unset PYTHONPATH\n" + script, "-", outside.toString());
     }
 
-    private void requireNodeTools() {
-        if (!Files.exists(Checkout.ROOT.resolve("client/node/node_modules/typescript"))) {
-            run("cd client/node; npm ci --silent", "npm");
-        }
-    }
-
     @Test
     void thePythonCodePassesItsLintersAndTests() {
         assertThat(run("""
@@ -53,14 +44,14 @@ class ClientPackagesIT {
 
     @Test
     void theNodeCodePassesItsLintersAndTests() {
-        requireNodeTools();
+        NodeClient.installed();
 
         assertThat(run("cd client/node; npm run lint; npm test", "npm")).containsPattern("pass [1-9]");
     }
 
     /// The repository is a copy, because the checkout can be a source archive or have uncommitted changes. The Python
-    /// of Debian has the tools that pip would otherwise download for a build, and cachetools. With `-S`, Python finds
-    /// no library, and the client must work without one until it creates a cache.
+    /// of Debian has the tools that pip would otherwise download for a build, and cachetools. With `-S`, Python
+    /// finds no library, and the client must work without one until it creates a cache.
     @Test
     void thePythonClientInstallsFromAWheelAndFromGit() {
         String output = run("""
@@ -88,32 +79,10 @@ class ClientPackagesIT {
         assertThat(output.lines()).contains("wheel " + VERSION, "git " + VERSION, "cached 3");
     }
 
+    /// The unit tests of that client install its package.
     @Test
-    void theNodeClientInstallsFromATarballWithItsTypes() throws IOException {
-        requireNodeTools();
-        Files.writeString(outside.resolve("package.json"), "{}");
-        Files.writeString(outside.resolve("typed.mts"), """
-            import { Rumor } from 'rumor-client';
-            export const text: string | undefined = (await new Rumor().watch('flags/')).get('checkout');
-            // @ts-expect-error: binary values are no strings
-            export const bytes: string | undefined = await new Rumor().get('key', { binary: true });
-            """);
-
-        String output = run("""
-            tools=$PWD/client/node/node_modules
-            (cd client/node; npm pack --silent --pack-destination "$1")
-            cd "$1"
-            npm install --silent --offline --no-audit ./rumor-client-*.tgz
-            node --input-type=module -e 'import { Rumor, RumorError, WaitError } from "rumor-client"
-              console.log("import", Rumor.name, RumorError.name, WaitError.name)'
-            node -e 'console.log("require", ...Object.keys(require("rumor-client")))'
-            "$tools/.bin/tsc" --strict --noEmit --module nodenext --typeRoots "$tools/@types" typed.mts
-            """, "node", "npm");
-
-        assertThat(output.lines())
-                .contains(
-                        "rumor-client-" + VERSION + ".tgz",
-                        "import Rumor RumorError WaitError",
-                        "require Rumor RumorError WaitError");
+    void theNodePackageHasTheVersionOfTheProject() {
+        assertThat(run("cd client/node; npm pack --silent --dry-run", "npm"))
+                .isEqualTo("rumor-client-" + VERSION + ".tgz");
     }
 }

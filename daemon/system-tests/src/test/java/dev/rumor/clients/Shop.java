@@ -79,7 +79,7 @@ final class Shop implements AutoCloseable {
     /// The copy of the shop finds the client of this checkout.
     static Shop nodeCluster(AppHosts hosts, DaemonProcess host, Path pages) throws IOException {
         Path modules = Files.createDirectories(hosts.directory.resolve("shop/node_modules"));
-        Files.createSymbolicLink(modules.resolve("rumor-client"), Checkout.ROOT.resolve("client/node"));
+        Files.createSymbolicLink(modules.resolve("rumor-client"), NodeClient.installed());
         Path script = Files.copy(SOURCES.resolve("shop.mjs"), modules.resolveSibling("shop.mjs"));
         return new Shop(
                 hosts, host, pages, List.of(ExternalTool.required("node").name(), script.toString()));
