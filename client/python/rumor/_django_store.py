@@ -1,0 +1,71 @@
+"""A cache that knows when each key was last purged.
+
+A view often reads its rows before it asks the cache, as with the template tag `cache`, and a transaction can have an
+older snapshot. So a fill must be newer than the start of its request, and not only than its miss.
+"""
+
+import itertools
+from collections.abc import Callable, Iterable
+
+from ._cache import Cache, Options
+from ._feed import Feed
+from ._process import PerProcess
+from ._store import Lookup, Store
+
+# Keys share the slots, which bounds the memory. A collision only discards a fill.
+SLOTS = 4096
+# The moment of a value whose age is unknown. No fill with it succeeds.
+LONG_AGO = 0
+
+# Returns a number that is larger than all earlier ones of this process.
+moment: Callable[[], int] = itertools.count(LONG_AGO + 1).__next__
+
+
+class DatedStore(Store):
+    def __init__(self, empty: Store, has_cluster: bool) -> None:
+        vars(self).update(vars(empty))
+        self._purged = [LONG_AGO] * SLOTS
+        # Without a cluster, it has missed no purge before its first use, so the request that creates it can fill it.
+        self._has_missed_nothing = not has_cluster
+
+    def _is_usable(self) -> bool:
+        purged = self._purged
+        is_usable = super()._is_usable()
+        if self._has_missed_nothing:
+            self._purged, self._has_missed_nothing = purged, False
+        return is_usable
+
+    def remove(self, keys: Iterable[str] | None) -> None:
+        with self.lock:
+            now = moment()
+            if keys is None:
+                self._purged = [now] * SLOTS
+            else:
+                keys = list(keys)
+                for key in keys:
+                    self._purged[hash(key) % SLOTS] = now
+            super().remove(keys)
+
+    def fill(self, key: str, value: bytes, ttl: float, since: int) -> None:
+        """Stores the value, unless a purge or a lapse of the lease has happened since that moment."""
+        with self.lock:
+            if self._is_usable() and self._purged[hash(key) % SLOTS] < since:
+                self._entries[key] = Lookup(True, value, ttl)
+
+    def count_bypass(self) -> None:
+        with self.lock:
+            self._bypassed += 1
+
+
+class DatedCache(Cache):
+    def __init__(self, feed: Feed, name: str, options: Options) -> None:
+        super().__init__(feed, name, options)
+        self.has_cluster = feed._http.get().settings.has_cluster
+        plain = self._stores
+        self._stores = PerProcess[Store](lambda _: DatedStore(plain.get(), self.has_cluster))
+
+    @property
+    def store(self) -> DatedStore:
+        store = self._stores.get()
+        assert isinstance(store, DatedStore)
+        return store
