@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.TestCommands;
 import dev.rumor.acceptance.DaemonProcess;
+import dev.rumor.client.Member;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.Stdio;
@@ -24,8 +25,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Daemons with a secret and HTTP, and the token of an application. The daemons reach each other through a [Network].
 final class AppHosts implements AutoCloseable {
@@ -36,17 +39,20 @@ final class AppHosts implements AutoCloseable {
     final Path directory;
     final Path appToken;
 
+    private final List<String> options;
     private final AdminFiles admin;
     private final Network network = new Network();
     private final List<DaemonProcess> daemons = new ArrayList<>();
+    private final List<Integer> proxies = new ArrayList<>();
+    private final AtomicInteger embeddedNodes = new AtomicInteger();
     private Network.@Nullable Partition partition;
 
     AppHosts(Path directory, int count, String... options) throws IOException {
         this.directory = directory;
+        this.options = List.of(options);
         admin = AdminFiles.create(directory);
         appToken = directory.resolve("app.token");
         int first = DaemonProcess.firstOfConsecutiveFreePorts(count);
-        List<Integer> proxies = new ArrayList<>();
         for (int k = 0; k < count; k++) {
             String name = "n" + (k + 1);
             int proxy = network.addProxy(name, first + k);
@@ -87,9 +93,12 @@ final class AppHosts implements AutoCloseable {
             try (RumorClient client = each.client()) {
                 await("active members of " + each)
                         .until(() -> client.members().stream()
-                                        .filter(member -> member.state().equals("active"))
-                                        .count()
-                                == daemons.size());
+                                .filter(member -> member.state().equals("active"))
+                                .map(Member::name)
+                                .toList()
+                                .containsAll(daemons.stream()
+                                        .map(DaemonProcess::name)
+                                        .toList()));
                 assertThat(client.broadcast("probe", new byte[0], Wait.all(TestTimeout.LIMIT))
                                 .missing())
                         .isEmpty();
@@ -102,10 +111,18 @@ final class AppHosts implements AutoCloseable {
         partition = network.partition((_, _) -> true, true);
     }
 
+    /// Like [#cutAllLinks], but closes the connections, so that the daemons notice it at once.
+    void closeAllLinks() {
+        partition = network.partition((_, _) -> true, false);
+    }
+
     /// Replaces the file with a new token, which all daemons know.
     void grant(String name, Path file) {
-        var granted =
-                call(host(1), client -> client.access().grant(name, "read * write * get * set *", Optional.empty()));
+        grant(name, "read * write * get * set *", file);
+    }
+
+    void grant(String name, String rights, Path file) {
+        var granted = call(host(1), client -> client.access().grant(name, rights, Optional.empty()));
         for (DaemonProcess each : daemons) {
             await().until(() ->
                     !call(each, client -> client.access().list(name)).isEmpty());
@@ -137,6 +154,24 @@ final class AppHosts implements AutoCloseable {
                 "RUMOR_TOKEN_FILE", appToken.toString()));
     }
 
+    /// The variables of a program whose own node joins through this host, and leaves at its end. The node has the
+    /// options of the daemons.
+    Map<String, String> embeddedEnvironment(DaemonProcess seed) {
+        String name = "e" + embeddedNodes.incrementAndGet();
+        int port = DaemonProcess.freePorts(1).getFirst();
+        Map<String, String> settings = new HashMap<>(admin.settings());
+        settings.putAll(Map.of(
+                "name", name,
+                "ephemeral", "true",
+                "listen", "127.0.0.1:" + port,
+                "advertise", "127.0.0.1:" + network.addProxy(name, port),
+                "seeds", "127.0.0.1:" + proxies.get(daemons.indexOf(seed))));
+        for (int k = 0; k < options.size(); k += 2) {
+            settings.put(options.get(k).substring(2), options.get(k + 1));
+        }
+        return Map.of(JavaCaches.NODE_SETTINGS, new JsonMapper().writeValueAsString(settings));
+    }
+
     /// Sends requests as the admin.
     static <T> T call(DaemonProcess host, Function<RumorClient, T> requests) {
         try (RumorClient client = host.client()) {
@@ -152,6 +187,11 @@ final class AppHosts implements AutoCloseable {
         int code = TestCommands.execute(
                 Stdio.of(InputStream.nullInputStream(), output, output), all.toArray(String[]::new));
         return new CommandResult(code, output.toString(UTF_8));
+    }
+
+    void succeed(DaemonProcess host, String... arguments) {
+        CommandResult result = rumor(host, arguments);
+        assertThat(result.code()).as(result.text()).isZero();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +36,8 @@ abstract class ClientScenarios {
     /// The programs with the usual environment, by their host. Most scenarios take them over from the previous one,
     /// because the start of a JVM costs more than a scenario.
     private final Map<Driver, DaemonProcess> shared = new ConcurrentHashMap<>();
+
+    private final AtomicInteger tokens = new AtomicInteger();
 
     private Clients clients;
     private int scenario;
@@ -91,10 +94,30 @@ abstract class ClientScenarios {
         Driver driver = shared.keySet().stream()
                 .filter(each -> each.language == language && shared.get(each) == host && !drivers.contains(each))
                 .findFirst()
-                .orElseGet(() ->
-                        new Driver(clients, language, TestTimeout.LIMIT, hosts.environment(host), hosts.directory));
+                .orElseGet(() -> create(language, host));
         shared.put(driver, host);
         return use(driver);
+    }
+
+    /// A process that has run no other scenario, and ends with this one.
+    Driver startNew(Language language, DaemonProcess host) {
+        return use(create(language, host));
+    }
+
+    private Driver create(Language language, DaemonProcess host) {
+        Map<String, String> environment =
+                language == Language.EMBEDDED ? hosts.embeddedEnvironment(host) : hosts.environment(host);
+        return new Driver(clients, language, TestTimeout.LIMIT, environment, hosts.directory);
+    }
+
+    /// A process whose token has only these rights.
+    Driver startWithRights(Language language, DaemonProcess host, String rights) {
+        String name = "client-" + tokens.incrementAndGet();
+        Path token = hosts.directory.resolve(name + ".token");
+        hosts.grant(name, rights, token);
+        Map<String, String> environment = hosts.environment(host);
+        environment.put("RUMOR_TOKEN_FILE", token.toString());
+        return start(language, environment, TestTimeout.LIMIT);
     }
 
     Driver start(Language language, Map<String, String> environment, Duration timeout) {
@@ -107,9 +130,16 @@ abstract class ClientScenarios {
         return driver;
     }
 
-    /// A failure of one language does not stop the others.
     void inEachLanguage(Consumer<Language> steps) {
-        List<Language> selected = Language.selected();
+        in(Language.selected(), steps);
+    }
+
+    void inEachLanguageAndEmbedded(Consumer<Language> steps) {
+        in(Language.selectedWithEmbedded(), steps);
+    }
+
+    /// A failure of one language does not stop the others.
+    private void in(List<Language> selected, Consumer<Language> steps) {
         languages = new Phaser(selected.size());
         List<Throwable> failures = new CopyOnWriteArrayList<>();
         CompletableFuture<?>[] runs = selected.stream()

@@ -46,11 +46,12 @@ record Clients(Path sources, String classPath) {
             case PYTHON -> script("python3", "driver.py", "threads");
             case ASYNCIO -> script("python3", "driver.py", "asyncio");
             case NODE -> script("node", "driver.mjs");
-            case JAVA ->
+            case JAVA, EMBEDDED ->
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
+                        "--enable-native-access=ALL-UNNAMED",
                         "-cp",
                         classPath,
                         JavaDriver.class.getName());

@@ -17,8 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,7 +51,7 @@ final class Driver implements AutoCloseable {
             String id, @Nullable Integer hosts, @Nullable Integer processes) {}
 
     /// @param calls the payloads and gaps of a consumer, or the maps that a watch has offered
-    record HandleState(boolean connected, List<Object> calls, Map<String, String> values) {}
+    record HandleState(boolean connected, List<Object> calls, Map<String, Object> values) {}
 
     /// An error that the client has thrown.
     static final class ClientFailure extends RuntimeException {
@@ -63,7 +65,25 @@ final class Driver implements AutoCloseable {
         }
     }
 
-    /// A consumer or a watch.
+    /// Another exception that the client has thrown, or passed on from a `load`.
+    static final class OtherFailure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        OtherFailure(String message) {
+            super(message);
+        }
+    }
+
+    /// A request that runs in a thread or task of its own.
+    record Pending(Driver driver, int number) {
+
+        JsonNode join() {
+            return driver.result(await().pollInSameThread()
+                    .until(() -> driver.call("answer", "number", number), answer -> !answer.isNull()));
+        }
+    }
+
+    /// A consumer, a watch, flags or an override.
     record Handle(Driver driver, int number) {
 
         HandleState state() {
@@ -87,7 +107,9 @@ final class Driver implements AutoCloseable {
         }
     }
 
-    private static final JsonMapper JSON = new JsonMapper();
+    /// Some readers split lines at U+2028, and UTF-8 cannot encode half of a surrogate pair.
+    static final JsonMapper JSON =
+            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
     final Language language;
 
@@ -190,6 +212,10 @@ final class Driver implements AutoCloseable {
         return open(request);
     }
 
+    Handle open(String operation, Object... fields) {
+        return open(request(operation, fields));
+    }
+
     private Handle open(Map<String, @Nullable Object> request) {
         handles.add(new Handle(this, exchange(request).intValue()));
         return handles.getLast();
@@ -208,8 +234,13 @@ final class Driver implements AutoCloseable {
         return String.valueOf(failure.getMessage());
     }
 
-    private JsonNode call(String operation, Object... fields) {
+    JsonNode call(String operation, @Nullable Object... fields) {
         return exchange(request(operation, fields));
+    }
+
+    Pending begin(String operation, Object... fields) {
+        return new Pending(
+                this, call("begin", "request", request(operation, fields)).intValue());
     }
 
     /// @param fields names and values in turn
@@ -222,33 +253,35 @@ final class Driver implements AutoCloseable {
         return request;
     }
 
-    private static Optional<String> text(JsonNode value) {
+    static Optional<String> text(JsonNode value) {
         return value.isNull() ? Optional.empty() : Optional.of(value.stringValue());
     }
 
     private synchronized JsonNode exchange(Map<String, @Nullable Object> request) {
         try {
-            // Some readers of lines also split at these two characters.
-            String line = JSON.writeValueAsString(request)
-                    .replace("\u2028", "\\u2028")
-                    .replace("\u2029", "\\u2029");
+            String line = JSON.writeValueAsString(request);
             process.outputWriter(UTF_8).append(line).append('\n').flush();
             String answer = process.inputReader(UTF_8).readLine();
             if (answer == null) {
                 throw new IllegalStateException("the program has ended");
             }
-            JsonNode json = JSON.readTree(answer);
-            if (!json.has("ok")) {
-                String code = json.get("code").stringValue();
-                // The clients of 0.7 raise status 424 with the code of a WaitError, but without its type.
-                throw new ClientFailure(
-                        isOld && code.equals("not_reached") ? "wait" : code,
-                        json.get("message").stringValue());
-            }
-            return json.get("ok");
+            return result(JSON.readTree(answer));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private JsonNode result(JsonNode answer) {
+        if (answer.has("ok")) {
+            return answer.get("ok");
+        }
+        String message = answer.get("message").stringValue();
+        if (!answer.has("code")) {
+            throw new OtherFailure(message);
+        }
+        String code = answer.get("code").stringValue();
+        // The clients of 0.7 raise status 424 with the code of a WaitError, but without its type.
+        throw new ClientFailure(isOld && code.equals("not_reached") ? "wait" : code, message);
     }
 
     long pid() {
@@ -280,9 +313,13 @@ final class Driver implements AutoCloseable {
         return contentOf(errors.toFile(), UTF_8);
     }
 
-    /// Sends SIGKILL.
+    /// Sends SIGKILL. An embedded node first leaves the cluster, because the next scenario needs all members.
     @Override
     public void close() {
+        if (language == Language.EMBEDDED) {
+            process.toHandle().destroy();
+            process.onExit().completeOnTimeout(process, 1, TimeUnit.MINUTES).join();
+        }
         process.destroyForcibly().onExit().join();
     }
 }

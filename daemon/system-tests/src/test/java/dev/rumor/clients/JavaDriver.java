@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.Flags;
 import dev.rumor.client.Handling;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
@@ -32,6 +33,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,12 +41,14 @@ import tools.jackson.databind.json.JsonMapper;
 /// timeout, so this program ignores its argument.
 final class JavaDriver {
 
-    private record Started(AutoCloseable handle, Supplier<Driver.HandleState> state) {}
+    private record Started(AutoCloseable handle, Supplier<Object> state) {}
 
     private static final JsonMapper JSON = new JsonMapper();
 
     private final List<Started> handles = new ArrayList<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final List<CompletableFuture<Map<String, @Nullable Object>>> pending = new ArrayList<>();
+    private final JavaCaches caches = new JavaCaches();
     private @Nullable RumorClient client;
 
     public static void main(String[] arguments) throws Exception {
@@ -52,19 +56,26 @@ final class JavaDriver {
         PrintStream out = new PrintStream(System.out, true, UTF_8);
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String line; (line = in.readLine()) != null; ) {
-            Map<String, @Nullable Object> answer = new HashMap<>();
-            try {
-                answer.put("ok", driver.run(JSON.readTree(line)));
-            } catch (RumorException | CompletionException e) {
-                RumorException failure = (RumorException) (e instanceof CompletionException ? e.getCause() : e);
-                answer.put("code", Objects.requireNonNull(failure).code().name().toLowerCase(Locale.ROOT));
-                answer.put("message", failure.getMessage());
-            } catch (Driver.ClientFailure e) {
-                answer.put("code", e.code);
-                answer.put("message", e.getMessage());
-            }
-            out.println(JSON.writeValueAsString(answer));
+            out.println(JSON.writeValueAsString(driver.answer(JSON.readTree(line))));
         }
+        driver.caches.closeNode();
+    }
+
+    private Map<String, @Nullable Object> answer(JsonNode request) {
+        Map<String, @Nullable Object> answer = new HashMap<>();
+        try {
+            answer.put("ok", run(request));
+        } catch (Exception e) {
+            Throwable failure = e instanceof CompletionException ? Objects.requireNonNull(e.getCause()) : e;
+            answer.put("message", String.valueOf(failure.getMessage()));
+            switch (failure) {
+                case RumorException known ->
+                    answer.put("code", known.code().name().toLowerCase(Locale.ROOT));
+                case Driver.ClientFailure known -> answer.put("code", known.code);
+                default -> failure.printStackTrace();
+            }
+        }
+        return answer;
     }
 
     private RumorClient rumor() {
@@ -91,12 +102,22 @@ final class JavaDriver {
             case "watch" -> keep(watch(request, isBinary));
             case "state" -> started(request).state().get();
             case "read" -> ((WatchedValues) started(request).handle()).get(key).orElse(null);
+            case "flag" -> ((Flags) started(request).handle()).getString(key);
             case "close" -> {
                 started(request).handle().close();
                 yield null;
             }
             case "release" -> released.complete(true);
-            default -> throw new IllegalArgumentException("unknown request: " + request);
+            case "begin" -> {
+                pending.add(CompletableFuture.supplyAsync(
+                        () -> answer(request.get("request")),
+                        Thread.ofPlatform().daemon()::start));
+                yield pending.size() - 1;
+            }
+            case "answer" -> pending.get(request.get("number").intValue()).getNow(null);
+            case "flags" -> keep(flags(request));
+            case "override" -> keep(override(request));
+            default -> caches.run(request);
         };
     }
 
@@ -191,7 +212,32 @@ final class JavaDriver {
                         });
         return new Started(
                 watch,
-                () -> new Driver.HandleState(watch.isConnected(), List.copyOf(calls), encoded.apply(watch.values())));
+                () -> new Driver.HandleState(
+                        watch.isConnected(), List.copyOf(calls), Map.copyOf(encoded.apply(watch.values()))));
+    }
+
+    private Started flags(JsonNode request) {
+        Map<String, Object> defaults = JSON.treeToValue(request.get("defaults"), new TypeReference<>() {});
+        Flags flags = caches.flags(
+                request.get("prefix").stringValue(), request.get("name").stringValue(), defaults);
+        Function<String, Object> read = key -> switch (Objects.requireNonNull(defaults.get(key))) {
+            case Boolean _ -> flags.getBoolean(key);
+            case Integer _ -> flags.getInt(key);
+            case Long _ -> flags.getLong(key);
+            case Double _ -> flags.getDouble(key);
+            default -> flags.getString(key);
+        };
+        return new Started(
+                flags,
+                () -> new Driver.HandleState(
+                        flags.isConnected(),
+                        List.of(),
+                        defaults.keySet().stream().collect(Collectors.toMap(key -> key, read))));
+    }
+
+    private Started override(JsonNode request) {
+        Map<String, Object> values = JSON.treeToValue(request.get("values"), new TypeReference<>() {});
+        return new Started(((Flags) started(request).handle()).override(values), Map::of);
     }
 
     private int keep(Started started) {
@@ -203,7 +249,7 @@ final class JavaDriver {
         return handles.get(request.get("handle").intValue());
     }
 
-    private static void refuse(String value) {
+    static void refuse(String value) {
         if (value.startsWith("bad")) {
             throw new IllegalArgumentException("cannot use " + value);
         }

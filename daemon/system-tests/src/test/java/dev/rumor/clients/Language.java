@@ -10,9 +10,15 @@ enum Language {
     PYTHON,
     ASYNCIO,
     NODE,
-    JAVA;
+    JAVA,
+    /// A Java program with a node of its own. Its driver has only caches and flags.
+    EMBEDDED;
 
     static List<Language> selected() {
+        return selectedWithEmbedded().stream().filter(each -> each != EMBEDDED).toList();
+    }
+
+    static List<Language> selectedWithEmbedded() {
         return Optional.ofNullable(System.getProperty("languages"))
                 .map(names -> Stream.of(names.toUpperCase(Locale.ROOT).split(","))
                         .map(Language::valueOf)

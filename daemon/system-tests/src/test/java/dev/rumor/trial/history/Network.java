@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 
 /// Proxies on the loopback interface that carry all connections between the daemons, so that partitions need no
@@ -50,6 +51,7 @@ public final class Network implements AutoCloseable {
     private final List<ServerSocket> servers = new ArrayList<>();
     private final Set<Link> links = new HashSet<>();
     private final Set<Partition> partitions = new HashSet<>();
+    private final AtomicLong bytes = new AtomicLong();
     private boolean isClosed;
 
     /// Returns the port of a new proxy for the daemon that listens on `port`.
@@ -77,6 +79,11 @@ public final class Network implements AutoCloseable {
     public synchronized void heal(Partition partition) {
         partitions.remove(partition);
         notifyAll();
+    }
+
+    /// The traffic of all proxies in both directions, without the first bytes of each connection.
+    public long bytes() {
+        return bytes.get();
     }
 
     private void accept(ServerSocket server, String daemon, int port) {
@@ -148,6 +155,7 @@ public final class Network implements AutoCloseable {
         try {
             for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
                 awaitHealing(link);
+                bytes.addAndGet(count);
                 to.getOutputStream().write(buffer, 0, count);
             }
         } catch (IOException broken) {
