@@ -96,7 +96,7 @@ final class EmbeddedPrograms implements CacheNode {
 
     @Override
     public Handling purge(String cache, List<String> keys, Duration within) {
-        return Rumor.await(session.consumers().purge(cache, keys, within));
+        return Rumor.await(Rumor.limit(within, session.consumers().purge(cache, keys, within)));
     }
 
     /// Does not wait, because the node handles this request before any later one of the application.

@@ -172,7 +172,7 @@ public final class Rumor implements AutoCloseable {
     /// Ends a wait at its deadline, also if the event loop or the disk hangs.
     ///
     /// @param within zero for a request without a time limit
-    private static <T> CompletableFuture<T> limit(Duration within, CompletableFuture<T> answer) {
+    static <T> CompletableFuture<T> limit(Duration within, CompletableFuture<T> answer) {
         if (within.isZero()) {
             return answer;
         }
@@ -686,7 +686,7 @@ public final class Rumor implements AutoCloseable {
         try {
             return result.join();
         } catch (CompletionException e) {
-            throw translate(NodeException.of(e));
+            throw e.getCause() instanceof RumorException late ? late : translate(NodeException.of(e));
         }
     }
 
