@@ -355,15 +355,15 @@ class ArchitectureTest {
         slices().matching("dev.rumor.(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
-    /// The public package of the client and its two hidden parts use each other, so they count as one package.
+    /// The public package of the client and its three hidden parts use each other, so they count as one package.
     @Test
     void subpackagesHaveNoCycles() {
         SliceAssignment packages = new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
                 return type.getPackageName().startsWith("dev.")
-                        ? SliceIdentifier.of(
-                                type.getPackageName().replaceFirst("^(dev.rumor.client).(consumers|internal)$", "$1"))
+                        ? SliceIdentifier.of(type.getPackageName()
+                                .replaceFirst("^(dev.rumor.client).(caches|consumers|internal)$", "$1"))
                         : SliceIdentifier.ignore();
             }
 
@@ -429,7 +429,10 @@ class ArchitectureTest {
                                 "dev.rumor.proto..")))
                 .check(CLASSES);
         // This library is optional, and only a cache loads this class.
-        onlyIn("com.github.benmanes.caffeine..", simpleName("CacheEntries")).check(CLASSES);
+        onlyIn(
+                        "com.github.benmanes.caffeine..",
+                        nameMatching(".*\\.CacheEntries(\\$.*)?").forSubtype())
+                .check(CLASSES);
     }
 
     /// An application may have any release of the client, so the module uses only its public package.
