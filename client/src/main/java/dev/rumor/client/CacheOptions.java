@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.wire.CachePurges;
+import dev.rumor.client.caches.CachePurges;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

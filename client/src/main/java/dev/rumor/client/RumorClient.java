@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.caches.CachePurges;
 import dev.rumor.client.caches.ClientCaches;
 import dev.rumor.client.consumers.CallbackConsumer;
 import dev.rumor.client.consumers.ClientProcess;
@@ -16,7 +17,6 @@ import dev.rumor.client.internal.ServiceMessages;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.security.TrustedOrigins;
-import dev.rumor.client.wire.CachePurges;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.Library;
 import dev.rumor.client.wire.RequestLimits;

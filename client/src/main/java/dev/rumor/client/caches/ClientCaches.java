@@ -3,7 +3,6 @@ package dev.rumor.client.caches;
 import dev.rumor.client.CacheOptions;
 import dev.rumor.client.consumers.ProcessClock;
 import dev.rumor.client.internal.DaemonThreads;
-import dev.rumor.client.wire.CachePurges;
 import dev.rumor.client.wire.Library;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;

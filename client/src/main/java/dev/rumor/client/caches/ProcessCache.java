@@ -7,7 +7,6 @@ import dev.rumor.client.CacheOptions;
 import dev.rumor.client.CacheStats;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.internal.Contents;
-import dev.rumor.client.wire.CachePurges;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;

@@ -9,7 +9,6 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.internal.DaemonThreads;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.client.wire.CachePurges;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

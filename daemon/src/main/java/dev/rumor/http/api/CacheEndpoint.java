@@ -1,8 +1,8 @@
 package dev.rumor.http.api;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.caches.CachePurges;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.client.wire.CachePurges;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;

@@ -4,12 +4,12 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.Handling;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.caches.CachePurges;
 import dev.rumor.client.cli.common.ClientCommand;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.client.wire.CachePurges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package dev.rumor.client.wire;
+package dev.rumor.client.caches;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
