@@ -57,7 +57,7 @@ class DocumentationTest {
 
     @Test
     void thePathHasSixPagesWithAtMost4000Words() {
-        assertThat(path()).hasSize(6).contains("guides/send.md", "guides/receive.md", "guides/production.md");
+        assertThat(path()).hasSize(6).contains("guides/send.md", "guides/cache.md", "guides/production.md");
         String text = path().stream().map(page -> Checkout.read("docs/" + page)).collect(Collectors.joining());
         assertThat(text.split("\\s+").length).isLessThanOrEqualTo(4_000);
     }

@@ -89,17 +89,30 @@ class DocumentationIT {
         }
     }
 
-    /// Saves `app.py` of the path, and as `app.mjs` the program for Node.js with the watch that the page describes.
+    /// Saves `app.py` and `app.mjs`, which print what their consumer and their watch have received.
     static void saveApplications(Path home) throws IOException {
-        saveFiles(DocumentationPage.read("docs/guides/receive.md"), home);
-        saveFiles(DocumentationPage.read("docs/guides/keys.md"), home);
-        String watch = "await rumor.watch('flags/', { name: 'shop' })";
-        assertThat(Checkout.read("docs/guides/keys.md")).contains(watch);
-        Files.writeString(
-                home.resolve("app.mjs"),
-                Files.readString(home.resolve("purge.mjs"))
-                        .replace("setInterval(", "const flags = " + watch + ";\nsetInterval(")
-                        .replace("'cached:'", "'checkout:', flags.get('checkout') ?? 'on', 'cached:'"));
+        saveFiles(DocumentationPage.read("docs/guides/cache.md"), home);
+        Files.writeString(home.resolve("app.py"), """
+            import time
+            from rumor import Rumor
+
+            cache = {"/prices": "...", "/news": "..."}
+            rumor = Rumor()
+            rumor.consume("cache.*", lambda path: cache.pop(path, None), on_gap=cache.clear, name="purge")
+            flags = rumor.watch("flags/", name="shop")
+            while True:
+                print("checkout:", flags.get("checkout", "on"), "cached:", *cache, flush=True)
+                time.sleep(1)
+            """);
+        Files.writeString(home.resolve("app.mjs"), """
+            import { Rumor } from 'rumor-client';
+
+            const cache = new Map([['/prices', '...'], ['/news', '...']]);
+            const rumor = new Rumor();
+            await rumor.consume('cache.*', path => cache.delete(path), { onGap: () => cache.clear(), name: 'purge' });
+            const flags = await rumor.watch('flags/', { name: 'shop' });
+            setInterval(() => console.log('checkout:', flags.get('checkout') ?? 'on', 'cached:', ...cache.keys()), 1000);
+            """);
     }
 
     private void run(DocumentationPage page) throws IOException {
