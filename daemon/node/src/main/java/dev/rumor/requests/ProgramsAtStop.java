@@ -28,10 +28,9 @@ record ProgramsAtStop(NodeRequests parts) {
     CompletableFuture<?> prepareStop(boolean leaves) {
         CompletableFuture<Object> done = new CompletableFuture<>();
         long deadline = System.nanoTime() + CLOSE_TIME.toNanos();
-        BooleanSupplier awaitsClose = () -> parts.node().view().hasPeers()
-                && deadline - System.nanoTime() > 0
+        BooleanSupplier awaitsClose = () -> deadline - System.nanoTime() > 0
                 && (parts.consumers().local().leases().hasCacheWithLease()
-                        || leaves && registries().anyMatch(ConsumerRegistry::hasRunning));
+                        || leaves && parts.node().view().hasPeers() && registries().anyMatch(ConsumerRegistry::hasRunning));
         // A program that was killed just before would otherwise count until long after the next start.
         BooleanSupplier mayStop = () -> !awaitsClose.getAsBoolean()
                 && registries()

@@ -120,6 +120,16 @@ class CachesAndFlagsTest {
     }
 
     @Test
+    void aDaemonWithoutPeersAlsoWaitsForItsCachesWhenItStops() throws IOException {
+        fill(List.of(client.cache("rows", OPTIONS)), "old");
+        n1.close();
+        client.close();
+
+        n1 = nodes.startDurable("n1", directory);
+        assertThat(n1.consumers("").join()).isEmpty();
+    }
+
+    @Test
     void aClosedClientLeavesNoProgramBehind() {
         fill(List.of(client.cache("rows"), client.cache("pages", OPTIONS.serveStale())), "old");
         Flags flags = client.flags("flags/", "shop", DEFAULTS);
