@@ -41,7 +41,7 @@ final class RumorCacheManager implements CacheManager {
             if (!allowed.equals(name)) {
                 SharedCache.LOG.info("the cache " + name + " has the name " + allowed + " in the cluster");
             }
-            cache = new SharedCache(allowed, (ProcessCache<Object>) client.cache(allowed, options), options);
+            cache = new SharedCache(allowed, (ProcessCache<Object>) client.cache(allowed, options));
             caches.put(name, cache);
             for (BiConsumer<String, SharedCache> observer : observers) {
                 observer.accept(name, cache);

@@ -1,11 +1,8 @@
 package dev.rumor.spring;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.rumor.client.CacheOptions;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.caches.Lookup;
 import dev.rumor.client.caches.ProcessCache;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,30 +29,20 @@ final class SharedCache {
     /// It has the key, because different keys can share a text.
     private record Entry(Object key, @Nullable Object get) implements ValueWrapper {}
 
-    private record Miss(Lookup<Object> lookup, long time) {}
-
     final String name;
     final ProcessCache<Object> values;
 
     /// The reads of keys that the transaction of the reader will purge.
     final LongAdder bypassed = new LongAdder();
 
-    /// The loaded values that were not safe to store.
+    /// The misses whose values were not safe to store.
     final LongAdder skipped = new LongAdder();
 
-    private final Map<String, Miss> earlierMisses;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
-    SharedCache(String name, ProcessCache<Object> values, CacheOptions options) {
+    SharedCache(String name, ProcessCache<Object> values) {
         this.name = name;
         this.values = values;
-        // A miss keeps the values alive that a clear has dropped since, so it must yield to the garbage collector.
-        this.earlierMisses = Caffeine.newBuilder()
-                .maximumSize(options.maxEntries())
-                .expireAfterWrite(options.ttl())
-                .softValues()
-                .<String, Miss>build()
-                .asMap();
     }
 
     Read read(Object key) {
@@ -64,30 +51,22 @@ final class SharedCache {
             bypassed.increment();
             return new Read(null, value -> {});
         }
-        Lookup<Object> lookup = values.lookup(text);
-        ValueWrapper hit = lookup.isHit() ? match(key, lookup.value()) : null;
-        Lookup<Object> safe = lookup.isHit() ? null : safeLookup(text, lookup);
-        return new Read(hit, safe == null ? value -> skipped.increment() : value -> safe.fill(new Entry(key, value)));
+        Lookup<Object> lookup = values.lookup(text, this::ageOfData);
+        return new Read(
+                lookup.isHit() ? match(key, lookup.value()) : null, value -> lookup.fill(new Entry(key, value)));
     }
 
-    /// A fill needs a lookup that is older than the data. So a thread that can have old data uses the miss of an
-    /// earlier
-    /// reader, and leaves its own for a later one.
-    private @Nullable Lookup<Object> safeLookup(String text, Lookup<Object> own) {
+    /// A transaction or a persistence context can have data that is as old as itself, or that is not committed.
+    private long ageOfData() {
         if (!Transactions.canReadOldData()) {
-            return own;
+            return ProcessCache.moment();
         }
-        Miss miss = new Miss(own, System.nanoTime());
-        Miss earlier = earlierMisses.putIfAbsent(text, miss);
         UnitOfWork work = UnitOfWork.current();
-        if (earlier == null
-                || work == null
-                || earlier.time - work.began() >= 0
-                || Transactions.canReadUncommittedData()) {
-            return null;
+        if (work == null || Transactions.canReadUncommittedData()) {
+            skipped.increment();
+            return ProcessCache.LONG_AGO;
         }
-        earlierMisses.put(text, miss);
-        return earlier.lookup;
+        return work.began();
     }
 
     /// Concurrent misses share one load, unless it can read old data.

@@ -119,7 +119,6 @@ class TransactionsTest {
 
     @Test
     void anUncommittedValueIsNeverStored() {
-        reading.execute(status -> find());
         writing.executeWithoutResult(status -> {
             update();
             assertThat(List.of(find(false), find(true))).containsOnly("new");
@@ -226,8 +225,7 @@ class TransactionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theSecondReadOnlyTransactionFills(boolean sync) {
-        reading.execute(status -> find(sync));
+    void aReadOnlyTransactionFills(boolean sync) {
         reading.execute(status -> find(sync));
         update();
         assertThat(find()).isEqualTo("old");
@@ -236,7 +234,6 @@ class TransactionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSnapshotThatIsOlderThanAPurgeIsNeverStored(boolean sync) {
-        reading.execute(status -> find(sync));
         reading.executeWithoutResult(status -> {
             select();
             CompletableFuture.runAsync(() -> rows.save(key, this::update)).join();

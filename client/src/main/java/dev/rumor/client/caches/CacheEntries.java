@@ -3,6 +3,7 @@ package dev.rumor.client.caches;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.rumor.client.CacheOptions;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,10 +26,12 @@ final class CacheEntries<V extends @Nullable Object> {
     /// The loads that no purge has overtaken. The result returns the value or throws the exception.
     private final Map<String, CompletableFuture<Supplier<V>>> loads = new HashMap<>();
 
-    /// Counts the purges by the hash of their key, so that a [#miss] needs no entry. The length is a prime.
-    private final int[] purges = new int[1_021];
+    /// The moment of the last purge, by the hash of its key, so that a [#miss] needs no entry. The length is a prime.
+    private final long[] purges = new long[1_021];
 
-    CacheEntries(CacheOptions options, LongSupplier nanos) {
+    /// @param cleared the [moment][ProcessCache#moment] before which no load may have begun
+    CacheEntries(CacheOptions options, LongSupplier nanos, long cleared) {
+        Arrays.fill(purges, cleared);
         values = Caffeine.newBuilder()
                 .maximumSize(options.maxEntries())
                 .expireAfterWrite(options.ttl())
@@ -83,15 +86,14 @@ final class CacheEntries<V extends @Nullable Object> {
         }
     }
 
-    synchronized Lookup<V> miss(String key) {
-        int before = purges[slot(key)];
+    Lookup<V> miss(String key, long since) {
         return new Lookup<>() {
             private boolean isFilled;
 
             @Override
             public void fill(V value) {
                 synchronized (CacheEntries.this) {
-                    if (!isFilled && purges[slot(key)] == before) {
+                    if (!isFilled && purges[slot(key)] < since) {
                         values.put(key, new Lookup.Hit<>(value));
                     }
                     isFilled = true;
@@ -101,7 +103,7 @@ final class CacheEntries<V extends @Nullable Object> {
     }
 
     synchronized void purge(String key) {
-        purges[slot(key)]++;
+        purges[slot(key)] = ProcessCache.moment();
         loads.remove(key);
         values.invalidate(key);
     }

@@ -62,7 +62,7 @@ public final class ClientCaches {
         if (isStopped) {
             cache.close();
         } else if (node == null) {
-            cache.leaseBegins(() -> true);
+            cache.beginWithoutLease();
         } else {
             addExitHook();
             streams.computeIfAbsent(options.servesStale(), isStale -> new CacheStream(node, isStale))

@@ -16,7 +16,7 @@ public interface Lookup<V extends @Nullable Object> {
         throw new IllegalStateException("the cache has no value for this key");
     }
 
-    /// Stores the value of a miss once, unless a purge, a clear or a lapse of the lease has followed the lookup.
+    /// Stores the value of a miss once, unless a purge, a clear or a lapse of the lease is newer than its data.
     default void fill(V value) {}
 
     record Hit<V extends @Nullable Object>(V value) implements Lookup<V> {

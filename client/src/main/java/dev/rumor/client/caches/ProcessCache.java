@@ -9,6 +9,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.internal.Contents;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -20,6 +21,11 @@ import org.jspecify.annotations.Nullable;
 /// One cache of this process. It decides whether a read may use the values.
 @NullMarked
 public final class ProcessCache<V extends @Nullable Object> implements Cache<V> {
+
+    /// The moment of data whose age is unknown. No fill with it succeeds.
+    public static final long LONG_AGO = 0;
+
+    private static final AtomicLong MOMENTS = new AtomicLong(LONG_AGO);
 
     final CacheOptions options;
     private final Consumer<List<String>> purgeOthers;
@@ -43,7 +49,12 @@ public final class ProcessCache<V extends @Nullable Object> implements Cache<V> 
         this.nanos = nanos;
         this.options = options;
         this.purgeOthers = purgeOthers;
-        this.entries = new CacheEntries<>(options, nanos);
+        this.entries = new CacheEntries<>(options, nanos, LONG_AGO);
+    }
+
+    /// Returns a number that is larger than all earlier ones of this process.
+    public static long moment() {
+        return MOMENTS.incrementAndGet();
     }
 
     @Override
@@ -58,13 +69,15 @@ public final class ProcessCache<V extends @Nullable Object> implements Cache<V> 
     }
 
     /// For frameworks that first read and then put, instead of passing a load.
-    public Lookup<V> lookup(String key) {
+    ///
+    /// @param since after a miss, returns a [#moment] that is older than the data of the caller
+    public Lookup<V> lookup(String key, LongSupplier since) {
         CacheEntries<V> usable = entriesFor(key);
         if (usable == null) {
             return new Lookup.Bypass<>();
         }
         Lookup<V> hit = count(usable.find(key));
-        return hit == null ? usable.miss(key) : hit;
+        return hit == null ? usable.miss(key, since.getAsLong()) : hit;
     }
 
     /// Null if the read bypasses the cache.
@@ -125,7 +138,7 @@ public final class ProcessCache<V extends @Nullable Object> implements Cache<V> 
     /// Acts only on this process. The empty key stands for all.
     void forget(String key) {
         if (key.isEmpty()) {
-            entries = new CacheEntries<>(options, nanos);
+            entries = new CacheEntries<>(options, nanos, moment());
         } else {
             entries.purge(key);
         }
@@ -135,6 +148,11 @@ public final class ProcessCache<V extends @Nullable Object> implements Cache<V> 
     void leaseBegins(BooleanSupplier isValid) {
         forget("");
         lease = isValid;
+    }
+
+    /// Without a cluster, it has missed no purge.
+    void beginWithoutLease() {
+        lease = () -> true;
     }
 
     /// All later reads bypass the cache.

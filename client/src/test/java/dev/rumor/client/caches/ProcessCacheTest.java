@@ -110,20 +110,20 @@ class ProcessCacheTest {
     @Test
     void aPurgeOfAnotherKeySpoilsNothing() {
         Read read = begin("a");
-        Lookup<String> miss = cache.lookup("b");
+        Lookup<String> miss = cache.lookup("b", ProcessCache::moment);
         cache.purge("c");
         read.finish("1");
         miss.fill("2");
-        assertThat(cache.lookup("a").value()).isEqualTo("1");
-        assertThat(cache.lookup("b").value()).isEqualTo("2");
+        assertThat(cache.lookup("a", ProcessCache::moment).value()).isEqualTo("1");
+        assertThat(cache.lookup("b", ProcessCache::moment).value()).isEqualTo("2");
     }
 
     @Test
     void aLoadCanReadItsOwnKey() {
         assertThat(cache.get("a", key -> cache.get("a", inner -> "inner") + cache.get("b", inner -> "b")))
                 .isEqualTo("innerb");
-        assertThat(cache.lookup("a").value()).isEqualTo("innerb");
-        assertThat(cache.lookup("b").value()).isEqualTo("b");
+        assertThat(cache.lookup("a", ProcessCache::moment).value()).isEqualTo("innerb");
+        assertThat(cache.lookup("b", ProcessCache::moment).value()).isEqualTo("b");
     }
 
     @Test
@@ -138,22 +138,22 @@ class ProcessCacheTest {
 
     @Test
     void aMissPermitsOneFill() {
-        Lookup<String> miss = cache.lookup("a");
+        Lookup<String> miss = cache.lookup("a", ProcessCache::moment);
         assertThat(miss.isHit()).isFalse();
         miss.fill("first");
         miss.fill("second");
-        cache.lookup("a").fill("third");
-        assertThat(cache.lookup("a").isHit()).isTrue();
-        assertThat(cache.lookup("a").value()).isEqualTo("first");
+        cache.lookup("a", ProcessCache::moment).fill("third");
+        assertThat(cache.lookup("a", ProcessCache::moment).isHit()).isTrue();
+        assertThat(cache.lookup("a", ProcessCache::moment).value()).isEqualTo("first");
     }
 
     @ParameterizedTest
     @MethodSource("overtakers")
     void anOvertakenFillStoresNothing(Consumer<ProcessCache<String>> overtaker) {
-        Lookup<String> miss = cache.lookup("a");
+        Lookup<String> miss = cache.lookup("a", ProcessCache::moment);
         overtaker.accept(cache);
         miss.fill("old");
-        assertThat(cache.lookup("a").isHit()).isFalse();
+        assertThat(cache.lookup("a", ProcessCache::moment).isHit()).isFalse();
     }
 
     @Test
@@ -162,7 +162,7 @@ class ProcessCacheTest {
         Read first = begin("a");
         assertThat(begin("a").finish("second")).isEqualTo("second");
         first.finish("first");
-        Lookup<String> bypass = cache.lookup("a");
+        Lookup<String> bypass = cache.lookup("a", ProcessCache::moment);
         cache.leaseBegins(() -> true);
         bypass.fill("old");
         assertThat(cache.stats().bypassed()).isEqualTo(3);

@@ -30,7 +30,9 @@ record ProgramsAtStop(NodeRequests parts) {
         long deadline = System.nanoTime() + CLOSE_TIME.toNanos();
         BooleanSupplier awaitsClose = () -> deadline - System.nanoTime() > 0
                 && (parts.consumers().local().leases().hasCacheWithLease()
-                        || leaves && parts.node().view().hasPeers() && registries().anyMatch(ConsumerRegistry::hasRunning));
+                        || leaves
+                                && parts.node().view().hasPeers()
+                                && registries().anyMatch(ConsumerRegistry::hasRunning));
         // A program that was killed just before would otherwise count until long after the next start.
         BooleanSupplier mayStop = () -> !awaitsClose.getAsBoolean()
                 && registries()

@@ -39,14 +39,14 @@ record RecordRequests(NodeRequests parts, Principal client) {
         submit(draft(batch), wait, null, answer);
     }
 
-    /// Checks and encodes the records. A draft becomes part of one run, so the logs store all of it or nothing, and it
-    /// must fit into one frame.
     /// Whether `--max-payload` and the size of the log allow this batch.
     boolean fits(List<NewRecord> batch) {
         return batch.stream().allMatch(each -> each.payload().length <= parts.maxPayload())
                 && parts.handler().findExcess(batch.size(), draft(batch).size(), true) == null;
     }
 
+    /// Checks and encodes the records. A draft becomes part of one run, so the logs store all of it or nothing, and it
+    /// must fit into one frame.
     Run.Draft draft(List<NewRecord> batch) {
         List<byte[]> encoded = new ArrayList<>(batch.size());
         long bytes = 0;

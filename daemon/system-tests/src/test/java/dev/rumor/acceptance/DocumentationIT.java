@@ -1,7 +1,5 @@
 package dev.rumor.acceptance;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.rumor.clients.NodeClient;
 import dev.rumor.containers.ProductionIT;
 import dev.rumor.deploy.Checkout;

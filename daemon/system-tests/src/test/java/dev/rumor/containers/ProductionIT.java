@@ -104,8 +104,8 @@ public class ProductionIT {
 
         for (String name : MEMBERS) {
             SystemdHost host = hosts.get(name);
-            await().untilAsserted(
-                            () -> assertThat(host.sh("tail -n 1 ~/output")).isEqualTo("tea 3 checkout: True caching: True"));
+            await().untilAsserted(() ->
+                    assertThat(host.sh("tail -n 1 ~/output")).isEqualTo("tea 3 checkout: True caching: True"));
             assertThat(host.sh("! rumor access grant self --allow 'set *' 2>&1"))
                     .contains("cannot sign");
         }
