@@ -8,7 +8,6 @@ import threading
 import time
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
-from functools import partial
 from itertools import chain, islice
 from typing import Any, NamedTuple, TypeVar, overload
 
@@ -40,7 +39,7 @@ class BaseCache:
     def __init__(self, feed: Feed, name: str, options: Options) -> None:
         self._feed, self._name, self._options = feed, name, options
         self._stores = PerProcess[Store](
-            lambda _: Store(options.max_entries, options.ttl, partial(feed._streams.get().term, name))
+            lambda _: Store(name, options.max_entries, options.ttl, lambda: feed._streams.get().term)
         )
         self._purges = PerProcess[Purges](lambda _: Purges(feed._http.get(), name))
 
@@ -51,7 +50,9 @@ class BaseCache:
     @property
     def connected(self) -> bool:
         """Whether this process holds a lease for the cache."""
-        return self._feed._use().covers(self._name)
+        stream = self._feed._use()
+        term = stream.term
+        return term.is_valid() and self._name in term.names and (stream.connected or not self._options.serve_stale)
 
     @property
     def error(self) -> RumorError | None:
@@ -60,7 +61,7 @@ class BaseCache:
 
     def _lookup(self, key: Key) -> Lookup:
         """For frameworks, which read and then fill, without a load."""
-        found = self._stores.get().lookup(key if type(key) is str else _text(key))
+        found = self._stores.get().lookup(key if type(key) is str else f"{key}" if type(key) is int else _text(key))
         if not found.is_hit:
             self._feed._use().is_quiet = False
         return found

@@ -1,10 +1,12 @@
 """The stream that brings the purges to the caches of a client, and the lease that lets them serve."""
 
-from collections.abc import KeysView
+import math
+from collections.abc import Iterator
 from functools import partial
 from http.client import HTTPResponse
 from typing import TYPE_CHECKING
 
+from ._acks import Acks
 from ._consumer import ConsumerStream, Record
 from ._handle import Handle
 from ._http import Connection, Http
@@ -12,6 +14,7 @@ from ._lease import now
 from ._process import PerProcess
 from ._results import Json, RumorError
 from ._sockets import Limit
+from ._store import Term
 
 if TYPE_CHECKING:
     from ._cache import BaseCache
@@ -41,17 +44,11 @@ class FeedStream(ConsumerStream):
         self.is_quiet = True
         # The caches that the newest connection covers.
         self._covered: dict[str, BaseCache] = {}
-        # A view of the covered names, which is a new object for each unbroken lease.
-        self._term: KeysView[str] | None = None if http.settings.has_cluster else self._caches.keys()
+        self.term = Term(self._caches, math.inf if self._is_local else 0)
 
-    def term(self, name: str) -> object:
-        """Reads the term last, because it changes before a new lease becomes valid."""
-        may_serve = self.connected or (self._serves_stale and not self._closed.is_set())
-        term = self._term
-        return term if may_serve and term is not None and name in term else None
-
-    def covers(self, name: str) -> bool:
-        return self.connected and self.term(name) is not None
+    def stop(self) -> None:
+        super().stop()
+        self.term.is_ended = True
 
     def add_caches(self) -> None:
         if (acks := self._acks) and len(self._covered) < len(self._caches):
@@ -64,9 +61,22 @@ class FeedStream(ConsumerStream):
         self._topics = ["cache.*"] if is_all else ["cache." + each for each in caches]
         return super()._open(connection, limit)
 
+    def _read(self, batches: Iterator[list[Json]], acks: Acks) -> None:
+        try:
+            super()._read(batches, acks)
+        finally:
+            if not self._serves_stale:
+                self.term.is_ended = True
+
     def _note_lease(self, line: Json) -> None:
-        if self._lease.until <= now() < line.get("current_until", 0):
-            self._term = self._covered.keys()
+        until = line.get("current_until", 0)
+        if (present := now()) < until:
+            end = math.inf if self._serves_stale else until / 1000
+            if present < self._lease.until:
+                self.term.until = end
+            else:
+                self.term.is_ended = True
+                self.term = Term(self._covered, end)
         super()._note_lease(line)
 
     def _check_end(self, line: Json) -> None:
@@ -81,7 +91,7 @@ class FeedStream(ConsumerStream):
             raise error
 
     def _end_process(self) -> None:
-        self._term = None
+        self.term.is_ended = True
         super()._end_process()
 
     def _report(self, error: RumorError, cause: BaseException | None = None) -> None:

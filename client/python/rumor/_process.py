@@ -29,10 +29,13 @@ class PerProcess(Generic[T]):
         self._values = {process_id(): self.newest}
 
     def get(self) -> T:
-        own = process_id()
-        if own not in self._values:
-            self.newest = self._values.setdefault(own, self._create(self.newest))
-        return self._values[own]
+        # Each hit of a cache passes here, so it saves the call of `process_id`.
+        try:
+            return self._values[os.getpid() + _forks]
+        except KeyError:
+            pass
+        self.newest = self._values.setdefault(process_id(), self._create(self.newest))
+        return self.newest
 
 
 def after_fork(action: Callable[[], object]) -> None:

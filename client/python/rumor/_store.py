@@ -3,14 +3,14 @@
 import threading
 import time
 import weakref
-from collections.abc import Callable, Iterable, Iterator, MutableMapping
+from collections.abc import Callable, Container, Iterable, Iterator, MutableMapping
 from concurrent.futures import Future
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import Any
 
-from ._lease import now
+from . import _lease
 from ._process import process_id
 
 # After this time, one of the waiting callers loads too. So a load that hangs does not block its key.
@@ -19,6 +19,7 @@ MAX_SHARE_SECONDS = 10.0
 # Has a hit, the exception of the load, or None if its caller was cancelled.
 Load = Future["Lookup | Exception | None"]
 
+clock = time.monotonic
 _is_loading = ContextVar("rumor_is_loading", default=False)
 
 
@@ -31,6 +32,19 @@ class CacheStats:
     bypassed: int
     unconfirmed: int
     size: int
+
+
+@dataclass(eq=False, slots=True)
+class Term:
+    """A time in which the caches with these names get each purge. No value outlasts its term."""
+
+    names: Container[str] = ()
+    # In seconds. Only the thread of the stream extends it, and each thread can end it.
+    until: float = 0
+    is_ended: bool = False
+
+    def is_valid(self) -> bool:
+        return _lease._seconds() < self.until and not self.is_ended
 
 
 @dataclass(eq=False)
@@ -59,20 +73,21 @@ class Lookup:
             permit.store.put(permit, value, ttl)
 
 
+_NO_TERM = Term()
+
+
 def _expiry(key: str, hit: Lookup, stored: float) -> float:
-    return stored + 1000 * hit._ttl
+    return stored + hit._ttl
 
 
 class Store:
-    """`term` returns None while the values must not be used, and a new object when they may have become stale."""
-
-    def __init__(self, max_entries: int, ttl: float, term: Callable[[], object]) -> None:
+    def __init__(self, name: str, max_entries: int, ttl: float, newest_term: Callable[[], Term]) -> None:
         # Only caches need this library.
         from cachetools import TLRUCache
 
-        self._create: Callable[[], MutableMapping[str, Lookup]] = lambda: TLRUCache(max_entries, _expiry, now)
-        self._ttl, self._current_term, self._process = ttl, term, process_id()
-        self._term: object = None
+        self._create: Callable[[], MutableMapping[str, Lookup]] = lambda: TLRUCache(max_entries, _expiry, clock)
+        self._name, self._ttl, self._newest_term, self._process = name, ttl, newest_term, process_id()
+        self._term = _NO_TERM
         # The finalizer of a value can use the cache.
         self.lock = threading.RLock()
         self._hits = self._misses = self._bypassed = self.unconfirmed = 0
@@ -80,7 +95,8 @@ class Store:
 
     def lookup(self, key: str, count: int = 1) -> Lookup:
         with self.lock:
-            if not self._is_usable():
+            # A hit is too short for the calls of `_is_usable`.
+            if (self._term.is_ended or _lease._seconds() >= self._term.until) and not self._is_usable():
                 self._bypassed += count
                 return Lookup(False)
             try:
@@ -113,11 +129,13 @@ class Store:
             return CacheStats(self._hits, self._misses, self._bypassed, self.unconfirmed, len(self._entries))
 
     def _is_usable(self) -> bool:
-        term = self._current_term()
+        term = self._newest_term()
+        if not (term.is_valid() and self._name in term.names):
+            term = _NO_TERM
         if term is not self._term:
             self.remove(None)
             self._term = term
-        return term is not None
+        return term is not _NO_TERM
 
 
 class Miss:
