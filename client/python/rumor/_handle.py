@@ -7,7 +7,7 @@ from typing import Any, Generic, TypeVar
 from ._http import Http
 from ._process import PerProcess, after_fork
 from ._results import RumorError
-from ._runtimes import forks_without_hooks, in_each_uwsgi_worker, soon_in_child
+from ._runtimes import forks_without_hooks, in_each_uwsgi_worker, is_subprocess, leave_loop_of_parent, soon_in_child
 from ._stream import BRIEF_SECONDS, Stream
 
 S = TypeVar("S", bound=Stream)
@@ -66,9 +66,11 @@ def close_all(http: PerProcess[Http] | None = None) -> None:
 
 def _continue_callbacks() -> None:
     """Other streams begin at their first use, but a program with callbacks may never call the client again."""
-    inherited = [(each, each._streams.newest) for each in list(_open.values())]
-    if handles := [each for each, stream in inherited if stream.has_callbacks and stream.follows_fork]:
-        soon_in_child(lambda: [each._use() for each in handles])
+    if _open and not is_subprocess():
+        leave_loop_of_parent()
+        inherited = [(each, each._streams.newest) for each in _open.values()]
+        if handles := [each for each, stream in inherited if stream.has_callbacks and stream.follows_fork]:
+            soon_in_child(lambda: [each._use() for each in handles])
 
 
 atexit.register(close_all)

@@ -135,8 +135,8 @@ class Connection:
 
     def interrupt(self) -> None:
         """Ends the read of another thread. The method of SSLSocket would remove the decryption from that read."""
-        with suppress(OSError):
-            socket.socket.shutdown(self.socket, socket.SHUT_RDWR)
+        with suppress(OSError), socket.fromfd(self.socket.fileno(), self.socket.family, socket.SOCK_STREAM) as plain:
+            plain.shutdown(socket.SHUT_RDWR)
 
     def close(self) -> None:
         if self._response:

@@ -11,6 +11,7 @@ from contextlib import suppress
 
 from ._http import Http, target
 from ._results import RumorError, WaitError, answer_of, handled
+from ._runtimes import new_thread
 from ._sockets import Limit
 from ._stream import BRIEF_SECONDS, log
 
@@ -111,7 +112,7 @@ class Purges:
         self._changed.notify_all()
         if self._queue and not self._has_sender:
             try:
-                threading.Thread(target=self._run, name="rumor-purge", daemon=True).start()
+                new_thread("rumor-purge", self._run).start()
             except RuntimeError:  # some versions of Python start no thread during the exit
                 return False
             self._has_sender = True

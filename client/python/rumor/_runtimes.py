@@ -1,18 +1,34 @@
 """When and where a thread can begin: under uWSGI, gevent and eventlet, and after a fork."""
 
-import _thread
 import sys
+import threading
 import time
 import traceback
 from collections.abc import Callable
 from typing import Any
 
+from ._process import process_id
 from ._results import RumorError
 
 # A child that only starts another program is gone after this time.
 EXEC_SECONDS = 0.1
-# A worker has installed gevent or eventlet after this time.
-PATCH_SECONDS = 1
+# These workers patch the standard library after their fork, and a thread that began earlier would break.
+PATCHING_WORKERS = {"gunicorn.workers.ggevent", "gunicorn.workers.geventlet"}
+MAX_PATCH_SECONDS = 30
+
+
+def new_thread(name: str, target: Callable[[], object]) -> threading.Thread:
+    """It does not keep the program from exiting."""
+    process = process_id()
+
+    def run() -> None:
+        target()
+        # A greenlet survives a fork, but Python has forgotten it there, and would report an error at its end.
+        if process != process_id() and thread not in threading.enumerate():
+            threading.Event().wait()
+
+    thread = threading.Thread(target=run, name=name, daemon=True)
+    return thread
 
 
 def _uwsgi() -> Any:
@@ -48,11 +64,20 @@ def in_each_uwsgi_worker(action: Callable[[], object]) -> None:
         uwsgi.post_fork_hook = lambda: (earlier(), uwsgi.worker_id() and action())
 
 
-def soon_in_child(action: Callable[[], object]) -> None:
-    """Call it right after a fork. It does not wait. `action` can run twice, and does not run in a subprocess."""
+def is_subprocess() -> bool:
+    """Whether this fork will run another program."""
     callers = (frame.f_globals.get("__name__") for frame, _ in traceback.walk_stack(sys._getframe()))
-    if not {"subprocess", "asyncio.subprocess", "gevent.subprocess"}.isdisjoint(callers):
-        return
+    return not {"subprocess", "asyncio.subprocess", "gevent.subprocess"}.isdisjoint(callers)
+
+
+def leave_loop_of_parent() -> None:
+    """Under eventlet, a child shares the poller of its parent, which listens to the parent's streams."""
+    if (eventlet := sys.modules.get("eventlet")) and eventlet.patcher.is_monkey_patched("thread"):
+        eventlet.hubs.use_hub()
+
+
+def soon_in_child(action: Callable[[], object]) -> None:
+    """Call it right after a fork. It does not wait, and `action` can run twice."""
     # With these libraries, the action must run in the loop of this thread, which only they can reach.
     gevent, eventlet = sys.modules.get("gevent"), sys.modules.get("eventlet")
     if gevent:
@@ -60,16 +85,23 @@ def soon_in_child(action: Callable[[], object]) -> None:
     if eventlet:
         eventlet.spawn_after(EXEC_SECONDS, action)
     of_this_thread = vars(eventlet.hubs._threadlocal) if eventlet else {}
+    native = eventlet.patcher.original if eventlet else sys.modules.__getitem__
+    sleep = native("time").sleep
+    deadline = time.monotonic() + (MAX_PATCH_SECONDS if PATCHING_WORKERS & sys.modules.keys() else 0)
 
     def wait() -> None:
-        time.sleep(PATCH_SECONDS if gevent or eventlet else EXEC_SECONDS)
-        monkey = sys.modules.get("gevent.monkey")
-        if eventlet and eventlet.patcher.is_monkey_patched("thread"):
-            # A worker replaces the inherited loop, and so loses the timer above.
-            while "hub" not in of_this_thread:
-                time.sleep(EXEC_SECONDS)
-            of_this_thread["hub"].schedule_call_global(0, eventlet.spawn_n, action)
-        elif not (gevent and monkey and monkey.is_module_patched("threading")):
-            action()
+        while True:
+            sleep(EXEC_SECONDS)
+            monkey = sys.modules.get("gevent.monkey")
+            if gevent and monkey and monkey.is_module_patched("threading"):
+                return
+            if eventlet and eventlet.patcher.is_monkey_patched("thread"):
+                # A worker replaces the inherited loop, and so loses the timer above.
+                if hub := of_this_thread.get("hub"):
+                    hub.schedule_call_global(0, eventlet.spawn_n, action)
+                    return
+            elif time.monotonic() >= deadline:
+                action()
+                return
 
-    (eventlet.patcher.original("_thread") if eventlet else _thread).start_new_thread(wait, ())
+    native("_thread").start_new_thread(wait, ())

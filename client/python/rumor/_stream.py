@@ -21,7 +21,7 @@ from ._acks import SIGN_OF_LIFE_SECONDS, Acks, Failure
 from ._http import Connection, Http, target
 from ._lease import Lease, now
 from ._results import Json, RumorError
-from ._runtimes import check_server, forks_without_hooks
+from ._runtimes import check_server, forks_without_hooks, new_thread
 from ._sockets import Limit
 
 log = logging.getLogger("rumor")
@@ -87,7 +87,7 @@ class Stream(ABC):
         self._changed, self._settling = threading.Event(), threading.Lock()
         # The first caller of `begin` takes this lock for ever.
         self._begun = threading.Lock()
-        self._thread = threading.Thread(target=self._run, name="rumor-stream", daemon=True)
+        self._thread = new_thread("rumor-stream", self._run)
 
     @abstractmethod
     def _open(self, connection: Connection, limit: Limit) -> HTTPResponse: ...
