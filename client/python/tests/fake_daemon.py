@@ -6,15 +6,18 @@ import select
 import socket
 import threading
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import NamedTuple
-from urllib.parse import parse_qsl, urlsplit
+from urllib.parse import parse_qs, urlsplit
 
 PATIENCE = 60
 CURRENT = {"current": True}
 # An answer whose headers never end, although a byte arrives every 50 ms.
 TRICKLE = (-1, "")
+CONFIRMED = (201, {"id": "n1~a/1", "handled": True, "hosts": 1, "processes": 0, "consumers": []})
+DENIED = (403, {"code": "denied", "detail": "no right"})
 
 
 class Request(NamedTuple):
@@ -34,6 +37,11 @@ class FakeDaemon(ThreadingHTTPServer):
         self.answers: list[tuple[int, object]] = []
         # The same for acknowledgements with ids. A sign of life can come at any time, and must not take them.
         self.answers_to_ids: list[tuple[int, object]] = []
+        self.refuses_streams = False
+        # Gives the answer to each purge.
+        self.on_purge: Callable[[Request], tuple[int, object]] = lambda _: (
+            self.answers.pop(0) if self.answers else CONFIRMED
+        )
         self.acks: queue.Queue[Request] = queue.Queue()
         # Each stream begins with `first_lines`, and then sends the lines of its queue. None ends it.
         self.first_lines: list[object] = [CURRENT]
@@ -68,10 +76,11 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         url, body = urlsplit(self.path), self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
-        query, port = dict(parse_qsl(url.query)), self.client_address[1]
+        query, port = {name: ",".join(each) for name, each in parse_qs(url.query).items()}, self.client_address[1]
         request = Request(url.path, query, body, self.headers["Authorization"], port)
         self.server.requests.append(request)
-        if url.path.endswith(("/records", "/keys")):
+        is_stream = url.path.endswith(("/records", "/keys"))
+        if is_stream and not self.server.refuses_streams:
             self.stream(request.query.get("process", f"process-{len(self.server.requests)}"), query)
             return
         if url.path.startswith("/v1/processes/"):
@@ -79,6 +88,8 @@ class Handler(BaseHTTPRequestHandler):
             is_open = stream.fileno() >= 0 and not select.select([stream], [], [], 0)[0]
             self.server.ended.append((url.path.rpartition("/")[2], is_open))
         answers = self.server.answers_to_ids if url.path.endswith("/ack") and body else self.server.answers
+        if is_stream or url.path.startswith("/v1/caches/"):
+            answers = [DENIED if is_stream else self.server.on_purge(request)]
         status, answer = answers.pop(0) if answers else (200, {"id": "n1~a/1"})
         data = answer.encode() if isinstance(answer, str) else json.dumps(answer).encode()
         self.close_connection = status <= 0

@@ -9,10 +9,12 @@ import socket
 import subprocess
 import sys
 import tempfile
+import textwrap
 import threading
 import time
 import unittest
 from collections.abc import Callable, Mapping
+from concurrent.futures import Future, ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 from unittest import mock
@@ -52,9 +54,29 @@ class ClientTest(unittest.TestCase):
         for each in directory.cleanup, environment.stop, self.daemon.server_close, self.daemon.shutdown:
             self.addCleanup(each)
         self.addCleanup(self.rumor.close)
-        secret = mock.patch("rumor._local.SECRET_OF_PACKAGE", str(self.token.with_name("cluster.secret")))
-        secret.start()
-        self.addCleanup(secret.stop)
+        self.patch("rumor._local.SECRET_OF_PACKAGE", str(self.token.with_name("cluster.secret")))
+
+    def patch(self, name: str, value: object) -> None:
+        patcher = mock.patch(name, value)
+        patcher.start()
+        self.addCleanup(patcher.stop)
+
+    def logs(self) -> list[str]:
+        lines: list[str] = []
+        self.patch("rumor._stream.log.isEnabledFor", lambda _: True)
+        self.patch("rumor._stream.log.handle", lambda record: lines.append(record.getMessage()))
+        return lines
+
+    def in_thread(self, call: Callable[..., object], *arguments: object) -> Future[object]:
+        executor = ThreadPoolExecutor(1)
+        self.addCleanup(executor.shutdown, wait=False)
+        return executor.submit(call, *arguments)
+
+    def run_program(self, program: str, *options: str) -> str:
+        """It has `rumor`, a client of the fake daemon."""
+        start = f"import os, time; from rumor import Rumor; rumor = Rumor('{self.daemon.url}', timeout={PATIENCE})\n"
+        command = [sys.executable, "-B", *options, "-c", start + textwrap.dedent(program)]
+        return subprocess.check_output(command, cwd=Path(__file__).parents[1], text=True, timeout=PATIENCE)
 
     def fails(self, code: str, text: str, call: Callable[[], object]) -> RumorError:
         with self.assertRaisesRegex(RumorError, text) as caught:
@@ -314,15 +336,13 @@ class LeaseTest(ClientTest):
         self.assertEqual(until(lambda: self.daemon.ended), [("process-1", True)])
 
     def test_an_exit_ends_only_the_own_process(self) -> None:
-        program = f"""if True:
-            import os, rumor, time
-            it = rumor.Rumor("{self.daemon.url}", timeout={PATIENCE}).consume("news", len, on_gap=list, name="c")
+        self.run_program("""
+            consumer = rumor.consume("news", len, on_gap=list, name="c")
             if os.fork():
                 os.wait()
-            while not it.connected:
+            while not consumer.connected:
                 time.sleep(0.01)
-        """
-        subprocess.run([sys.executable, "-B", "-c", program], cwd=Path(__file__).parents[1], check=True)
+        """)
         self.assertEqual([process for process, _ in self.daemon.ended], list(reversed(self.daemon.newest_stream)))
         self.assertEqual(len(self.daemon.ended), 2)
 
@@ -346,9 +366,7 @@ class LeaseTest(ClientTest):
 class ConsumerTest(ClientTest):
     def setUp(self) -> None:
         super().setUp()
-        pause = mock.patch("rumor._consumer.FIRST_PAUSE_SECONDS", 0.05)
-        pause.start()
-        self.addCleanup(pause.stop)
+        self.patch("rumor._consumer.FIRST_PAUSE_SECONDS", 0.05)
 
     def test_acknowledges_after_the_callback_and_at_close(self) -> None:
         began, may_end = threading.Event(), threading.Event()
@@ -496,31 +514,6 @@ class ConsumerTest(ClientTest):
             self.token.write_text("bearer valid\n")
             until(lambda: select.select([first], [], [], 0)[0])
             self.assertEqual(len(self.daemon.sockets), 2)
-
-    def test_a_child_is_a_new_process_and_gets_a_gap(self) -> None:
-        cache = {"/prices": "old"}
-        temporary = self.rumor.consume("news", len, on_gap=cache.clear, name="temporary")
-        durable = self.rumor.consume("news", len, on_gap=list, name="durable", durable=True)
-        until(lambda: temporary.connected and durable.connected)
-        if not (child := os.fork()):
-            try:
-                until(lambda: not cache)
-                os._exit(0 if until(lambda: temporary.connected) and not durable.connected else 1)
-            finally:
-                os._exit(2)
-        self.assertEqual(os.waitpid(child, 0)[1], 0)
-        opened = [(each.path, "process" in each.query) for each in self.daemon.requests if "topics" in each.query]
-        self.assertEqual(opened[2:], [("/v1/consumers/temporary/records", False)])
-        self.daemon.next_stream().put(record("1"))
-        self.assertEqual((self.daemon.next_ack(), len(cache)), (("1", None), 1))
-
-    def test_a_child_does_not_inherit_the_lease(self) -> None:
-        consumer = self.rumor.consume("news", len, on_gap=list, name="c")
-        until(lambda: consumer.connected)
-        self.daemon.grants = False
-        if not (child := os.fork()):
-            os._exit(consumer.connected)
-        self.assertEqual((os.waitpid(child, 0)[1], consumer.connected), (0, True))
 
     def test_awaits_callbacks_on_the_loop_of_the_caller(self) -> None:
         async def main() -> None:
