@@ -1,7 +1,8 @@
 # Runs the example shop. compose.yaml mounts the shop at /shop, and the Python client at /client.
 ARG DEBIAN_IMAGE=debian:stable-slim
 FROM ${DEBIAN_IMAGE}
-RUN apt-get update && apt-get install --yes --no-install-recommends gunicorn && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install --yes --no-install-recommends gunicorn python3-cachetools \
+    && rm -rf /var/lib/apt/lists/*
 COPY --chown=65532 settings.py /etc/gunicorn/
 
 # This user owns the token that `rumor init` creates.

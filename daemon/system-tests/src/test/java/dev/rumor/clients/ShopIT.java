@@ -63,6 +63,11 @@ class ShopIT {
     /// A new object for each successful `set`, and empty from the start of the next one.
     private volatile Optional<String> confirmedFlag = Optional.empty();
 
+    /// A worker that starts without its daemon has the default of the flag until it has connected.
+    private final Set<Shop> withoutDaemon = ConcurrentHashMap.newKeySet();
+
+    private final Set<Long> startedWithoutDaemon = ConcurrentHashMap.newKeySet();
+
     private int prices;
     private int attemptedSets;
     private final AtomicInteger purges = new AtomicInteger();
@@ -122,9 +127,7 @@ class ShopIT {
         for (Shop shop : shops) {
             shop.replaceWorker(true);
             awaitSuccesses();
-            shop.host.signal(shops.indexOf(shop) % 2 == 0 ? "TERM" : "KILL");
-            shop.host.exitCode();
-            hosts.repair();
+            restartDaemon(shop, shops.indexOf(shop) % 2 == 0 ? "TERM" : "KILL");
             awaitSuccesses();
         }
         eventually(
@@ -138,7 +141,21 @@ class ShopIT {
                 () -> shops.subList(0, 3).stream().allMatch(shop -> shop.workers.size() > 2 * Shop.WORKERS));
     }
 
+    private void restartDaemon(Shop shop, String signal) {
+        Set<Long> connected = Set.copyOf(shop.workers);
+        withoutDaemon.add(shop);
+        shop.host.signal(signal);
+        shop.host.exitCode();
+        hosts.repair();
+        shop.children()
+                .map(ProcessHandle::pid)
+                .filter(pid -> !connected.contains(pid))
+                .forEach(startedWithoutDaemon::add);
+        withoutDaemon.remove(shop);
+    }
+
     private Optional<Page> checkedRequest(Shop shop) {
+        boolean hadDaemon = !withoutDaemon.contains(shop);
         int oldest = purged;
         Optional<String> flag = confirmedFlag;
         Optional<Page> answer = shop.request();
@@ -146,7 +163,9 @@ class ShopIT {
             assertThat(Integer.parseInt(page.text()))
                     .as(() -> "the prices of " + page + " of " + shop.log())
                     .isGreaterThanOrEqualTo(oldest);
-            if (flag.isPresent() && isStillConfirmed(flag)) {
+            boolean isCounted =
+                    hadDaemon && !withoutDaemon.contains(shop) && !startedWithoutDaemon.contains(page.pid());
+            if (isCounted && flag.isPresent() && isStillConfirmed(flag)) {
                 assertThat(page.checkout())
                         .as(() -> "the flag of " + page + " of " + shop.log())
                         .isEqualTo(flag.get());

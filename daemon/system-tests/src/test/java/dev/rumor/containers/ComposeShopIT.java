@@ -65,7 +65,7 @@ class ComposeShopIT {
 
     /// @param consumers the output of `rumor consumers`
     static void assertFourWorkersEach(String consumers) {
-        assertThat(consumers.lines().filter(line -> line.contains("purge")))
+        assertThat(consumers.lines().filter(line -> line.contains("caches")))
                 .hasSize(3)
                 .allMatch(line -> line.contains("running (4 processes)"));
     }
