@@ -33,7 +33,8 @@ final class Shop implements AutoCloseable {
     record Page(String text, String checkout, long pid) {}
 
     private static final Path SOURCES = Checkout.ROOT.resolve("deploy/example/shop");
-    private static final Pattern PORT = Pattern.compile("(?m)(?:Listening at: http://127\\.0\\.0\\.1:|^)(\\d+)(?: |$)");
+    private static final Pattern PORT =
+            Pattern.compile("(?m)(?:(?:Listening at: http://|TCP address )127\\.0\\.0\\.1:|^)([1-9]\\d*)(?: |$)");
     private static final JsonMapper JSON = new JsonMapper();
 
     /// If a worker is killed while Node's cluster hands it a connection, that connection stays open without an answer.
@@ -47,7 +48,7 @@ final class Shop implements AutoCloseable {
     private final Program program;
     private volatile int port;
 
-    private Shop(AppHosts hosts, DaemonProcess host, Path pages, List<String> command) {
+    Shop(AppHosts hosts, DaemonProcess host, Path pages, List<String> command) {
         this.host = host;
         Map<String, String> environment = hosts.environment(host);
         environment.putAll(Map.of(
@@ -86,10 +87,14 @@ final class Shop implements AutoCloseable {
     }
 
     void awaitStart() {
+        awaitPort();
+        await().failFast(this::assertRunning).until(() -> request().isPresent() && workers.size() >= WORKERS);
+    }
+
+    void awaitPort() {
         await().failFast(this::assertRunning).until(() -> PORT.matcher(log()).find());
         Matcher printed = PORT.matcher(log());
         port = printed.find() ? Integer.parseInt(printed.group(1)) : 0;
-        await().failFast(this::assertRunning).until(() -> request().isPresent() && workers.size() >= WORKERS);
     }
 
     void assertRunning() {
@@ -143,8 +148,12 @@ final class Shop implements AutoCloseable {
         return children().filter(each -> each.pid() == pid).findFirst();
     }
 
-    private Stream<ProcessHandle> children() {
+    Stream<ProcessHandle> children() {
         return ProcessHandle.of(program.pid()).stream().flatMap(ProcessHandle::children);
+    }
+
+    int exitCode() {
+        return program.exitCode();
     }
 
     String log() {
