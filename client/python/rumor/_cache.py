@@ -80,7 +80,7 @@ class BaseCache:
             with suppress(asyncio.TimeoutError, concurrent.futures.TimeoutError):
                 yield outcome
             if outcome.cancel():
-                raise RumorError(f"the purge of '{self._name}' is not confirmed after {within} s", "outcome_unknown")
+                raise self._purges.get().timeout(within)
             if error := outcome.result():
                 raise error
             is_confirmed = True

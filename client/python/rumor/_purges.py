@@ -102,6 +102,10 @@ class Purges:
             batch.answer(error)
             return
 
+    def timeout(self, within: float) -> RumorError:
+        cause = f": {outage[1]}" if (outage := self._outage) else ""
+        return RumorError(f"the purge of '{self._name}' is not confirmed after {within} s{cause}", "outcome_unknown")
+
     def _fails_at_once(self) -> bool:
         if self._outage and time.monotonic() > self._outage[0] + MAX_OUTAGE_SECONDS:
             self._queue.answer(self._outage[1])
