@@ -384,8 +384,9 @@ class PurgeTest(CacheTest):
         self.daemon.on_purge = lambda request: UNCONFIRMED if request.query["within"] == "1ms" else FAILED
         self.run_program(f"""
             import contextlib, rumor._handle as handles
+            from rumor import RumorError
             handles.BRIEF_SECONDS = {PATIENCE}
-            with contextlib.suppress(Exception):
+            with contextlib.suppress(RumorError):
                 rumor.cache("rows").purge("a", within=0.01)
         """)
         self.assertEqual([each.body for each in self.daemon.requests if each.query.get("within") == "1ms"], ['["a"]'])
@@ -448,4 +449,4 @@ class WithoutClusterTest(CacheTest):
                 self.assertRaisesRegex(RumorError, "RUMOR_URL=none", request, "key")
 
     def test_only_a_cache_needs_cachetools(self) -> None:
-        self.assertEqual(self.run_program('print(rumor.set("key", "value").id)', "-S"), "n1~a/1\n")
+        self.assertEqual(self.run_program('print(rumor.set("key", "value").id)', "-SE"), "n1~a/1\n")

@@ -76,7 +76,8 @@ class ClientTest(unittest.TestCase):
         """It has `rumor`, a client of the fake daemon."""
         start = f"import os, time; from rumor import Rumor; rumor = Rumor('{self.daemon.url}', timeout={PATIENCE})\n"
         command = [sys.executable, "-B", *options, "-c", start + textwrap.dedent(program)]
-        return subprocess.check_output(command, cwd=Path(__file__).parents[1], text=True, timeout=PATIENCE)
+        root, variables = Path(__file__).parents[1], {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
+        return subprocess.check_output(command, cwd=root, env=variables, text=True, timeout=PATIENCE)
 
     def fails(self, code: str, text: str, call: Callable[[], object]) -> RumorError:
         with self.assertRaisesRegex(RumorError, text) as caught:
