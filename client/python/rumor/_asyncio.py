@@ -7,12 +7,12 @@ from typing import Any, Literal, TypeVar, overload
 
 from ._cache import AsyncCache, Options
 from ._client import Data, Rumor, Wait
-from ._consumer import Consumer, ConsumerStream
+from ._consumer import Consumer
 from ._flags import Flag, Flags
 from ._handle import Handle
 from ._results import Result
 from ._token import File
-from ._watch import OnChange, Watch, WatchStream
+from ._watch import OnChange, Watch
 
 T = TypeVar("T")
 H = TypeVar("H", bound=Handle[Any])
@@ -78,9 +78,8 @@ class AsyncRumor:
         binary: bool = False,
         records: bool = False,
     ) -> Consumer:
-        http, loop = self._rumor._http, asyncio.get_running_loop()
-        stream = ConsumerStream(http.get(), loop, topics, callback, on_gap, name, durable, binary, records)
-        return await _start(Consumer(http, stream))
+        loop = asyncio.get_running_loop()
+        return await _start(Consumer(self._rumor._http, loop, topics, callback, on_gap, name, durable, binary, records))
 
     @overload
     async def watch(
@@ -93,8 +92,7 @@ class AsyncRumor:
     async def watch(
         self, prefix: str, *, name: str | None = None, on_change: OnChange[Any] = None, binary: bool = False
     ) -> Watch[Any]:
-        http, loop = self._rumor._http, asyncio.get_running_loop()
-        return await _start(Watch(http, WatchStream(http.get(), loop, prefix, name, on_change, binary)))
+        return await _start(Watch(self._rumor._http, asyncio.get_running_loop(), prefix, name, on_change, binary))
 
     async def close(self) -> None:
         await _in_thread(self._rumor.close)

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Literal, overload
 
 from ._cache import Cache, Caches, Options
-from ._consumer import Consumer, ConsumerStream
+from ._consumer import Consumer
 from ._flags import Flag, Flags
 from ._handle import close_all
 from ._http import GRACE_SECONDS, Http, target
@@ -16,7 +16,7 @@ from ._results import Json, Result, RumorError, WaitError, answer_of, content, h
 from ._settings import Settings, checked_seconds
 from ._sockets import Limit
 from ._token import File
-from ._watch import OnChange, Watch, WatchStream
+from ._watch import OnChange, Watch
 
 Data = str | bytes
 Wait = Literal["majority", "all", "handled"] | int | None
@@ -125,8 +125,7 @@ class Rumor:
         `on_gap` stands for records that this process has missed, or for which `callback` has raised. A durable
         consumer repeats such a callback instead. Returns when the daemon counts this process.
         """
-        stream = ConsumerStream(self._http.get(), None, topics, callback, on_gap, name, durable, binary, records)
-        consumer = Consumer(self._http, stream)
+        consumer = Consumer(self._http, None, topics, callback, on_gap, name, durable, binary, records)
         consumer._start()
         return consumer
 
@@ -145,7 +144,7 @@ class Rumor:
 
         `on_change` gets all new values before they are visible. If it raises, the old ones stay, and the wait fails.
         """
-        watch = Watch[Any](self._http, WatchStream(self._http.get(), None, prefix, name, on_change, binary))
+        watch = Watch(self._http, None, prefix, name, on_change, binary)
         watch._start()
         return watch
 

@@ -9,6 +9,7 @@ from typing import Any, Generic, TypeVar
 from ._acks import Acks
 from ._handle import Handle
 from ._http import Connection, Http
+from ._process import PerProcess
 from ._results import Json, RumorError, content, printable
 from ._sockets import Limit
 from ._stream import Stream, describe, log
@@ -125,3 +126,18 @@ class ConsumerStream(Stream):
 
 class Consumer(Handle[ConsumerStream]):
     """A running consumer. It reconnects until it is closed, taken over or removed."""
+
+    def __init__(
+        self,
+        http: PerProcess[Http],
+        loop: asyncio.AbstractEventLoop | None,
+        topics: str | Iterable[str],
+        callback: Callable[[Any], object],
+        on_gap: Callable[[], object],
+        name: str,
+        durable: bool,
+        binary: bool,
+        records: bool,
+    ) -> None:
+        stream = ConsumerStream(http.get(), loop, topics, callback, on_gap, name, durable, binary, records)
+        super().__init__(http, stream)

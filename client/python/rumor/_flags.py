@@ -12,7 +12,7 @@ from ._http import Http
 from ._process import PerProcess
 from ._results import RumorError
 from ._settings import checked_name
-from ._watch import Watch, WatchStream
+from ._watch import Values, WatchStream
 
 Flag = bool | int | float | str
 
@@ -58,7 +58,7 @@ class FlagsStream(WatchStream):
         return ("failed", str(error)[:200], *(refused if len(refused) <= MAX_REFUSED else ()))
 
 
-class Flags(Watch[Any]):
+class Flags(Values[Any]):
     """The declared flags by their names. Each value has the type of its default. Reading makes no request."""
 
     def __init__(self, http: PerProcess[Http], prefix: str, name: str, defaults: Mapping[str, Flag]) -> None:

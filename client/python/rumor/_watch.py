@@ -12,6 +12,7 @@ from ._acks import Acks, Failure
 from ._handle import Handle
 from ._http import Connection, Http, target
 from ._lease import now
+from ._process import PerProcess
 from ._results import Json, RumorError, content
 from ._runtimes import forks_without_hooks
 from ._sockets import Limit
@@ -121,11 +122,8 @@ class WatchStream(Stream):
             raise RumorError(line["error"], line.get("code", "unreachable"))
 
 
-class Watch(Handle[WatchStream], Mapping[str, Value], Generic[Value]):
-    """The current values, by their keys without the prefix. Reading makes no request.
-
-    A change replaces all values at once. `dict(watch.items())` has the values of one moment.
-    """
+class Values(Handle[WatchStream], Mapping[str, Value], Generic[Value]):
+    """The common part of watches and flags."""
 
     def __getitem__(self, key: str) -> Value:
         return self._values()[key]
@@ -162,3 +160,21 @@ class Watch(Handle[WatchStream], Mapping[str, Value], Generic[Value]):
         brief.stop()
         brief.await_end(time.monotonic() + BRIEF_SECONDS)
         stream.values = brief.values
+
+
+class Watch(Values[Value]):
+    """The current values, by their keys without the prefix. Reading makes no request.
+
+    A change replaces all values at once. `dict(watch.items())` has the values of one moment.
+    """
+
+    def __init__(
+        self,
+        http: PerProcess[Http],
+        loop: asyncio.AbstractEventLoop | None,
+        prefix: str,
+        name: str | None,
+        on_change: OnChange[Value],
+        binary: bool,
+    ) -> None:
+        super().__init__(http, WatchStream(http.get(), loop, prefix, name, on_change, binary))
