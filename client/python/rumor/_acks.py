@@ -7,7 +7,7 @@ from itertools import takewhile
 
 from ._lease import now
 from ._results import RumorError
-from ._runtimes import new_thread
+from ._threads import new_thread
 
 MAX_IDS = 1000
 SIGN_OF_LIFE_SECONDS = 2
@@ -37,7 +37,7 @@ class Acks:
         self._only_newest = only_newest
         self._next_sign = time.monotonic() + SIGN_OF_LIFE_SECONDS
         self._wake, self._is_ending = threading.Event(), False
-        self.thread = new_thread("rumor-acks", self._run)
+        self.thread = new_thread("acks", self._run)
 
     def add(self, ack: str, failure: Failure = None) -> None:
         self.queue.append((ack, failure))

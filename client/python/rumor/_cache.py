@@ -17,8 +17,10 @@ from ._http import Http
 from ._process import PerProcess
 from ._purges import MAX_KEYS, Outcome, Purges
 from ._results import RumorError
+from ._runtimes import forks_without_hooks
 from ._settings import checked_name, checked_seconds
 from ._store import CacheStats, Lookup, Miss, Store
+from ._threads import await_threads
 
 Key = str | int
 K = TypeVar("K", bound=Key)
@@ -89,6 +91,8 @@ class BaseCache:
                 outcome.cancel()
                 with store.lock:
                     store.unconfirmed += 1
+            if forks_without_hooks():
+                await_threads(deadline - time.monotonic())
 
 
 class Cache(BaseCache):

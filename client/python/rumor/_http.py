@@ -18,6 +18,7 @@ from ._process import PerProcess, after_fork, process_id
 from ._results import RumorError
 from ._settings import Address, Settings
 from ._sockets import Limit, connect
+from ._threads import openssl_lock
 from ._token import Token, read_token
 
 # The oldest daemon that this client can use. Each request states it, so an older daemon refuses before it acts.
@@ -66,16 +67,19 @@ class Connection:
 
     def encrypt(self, tls: ssl.SSLContext, name: str | None) -> ssl.SSLSocket:
         # A fork during the handshake must find the socket.
-        secure = tls.wrap_socket(self.socket, server_hostname=name, do_handshake_on_connect=False)
-        self._limited.raw = secure
-        self._limited.next_step()
-        secure.do_handshake()
+        with openssl_lock.get():
+            secure = self._limited.raw = tls.wrap_socket(
+                self.socket, server_hostname=name, do_handshake_on_connect=False
+            )
+        self._limited.step(secure.do_handshake)
         return secure
 
     def prove(self, token: Token) -> None:
         """Any user can listen on a free port, so a daemon gets a token only after it has proved itself."""
         try:
-            certificate = self.encrypt(*token.tls()).getpeercert() or {}
+            with openssl_lock.get():
+                context, name = token.tls()
+            certificate = self.encrypt(context, name).getpeercert() or {}
         except (ssl.SSLError, ConnectionResetError) as error:
             raise Unproved(token.explain(error)) from error
         if not token.accepts(certificate):
@@ -117,11 +121,13 @@ class Connection:
 
     def is_reusable(self) -> bool:
         try:
-            self.socket.settimeout(0)
-            self.socket.recv(1)
+            self.socket.setblocking(False)
+            with openssl_lock.get():
+                self.socket.recv(1)
         except OSError as error:
-            is_open = isinstance(error, BlockingIOError | ssl.SSLWantReadError)
-            return is_open and time.monotonic() - self.idle_since < MAX_IDLE_SECONDS
+            if isinstance(error, BlockingIOError | ssl.SSLWantReadError):
+                self.socket.setblocking(True)  # under eventlet, a timeout alone does not change the mode of TLS
+                return time.monotonic() - self.idle_since < MAX_IDLE_SECONDS
         return False
 
     def renew_token(self) -> bool:

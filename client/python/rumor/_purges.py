@@ -11,9 +11,9 @@ from contextlib import suppress
 
 from ._http import Http, target
 from ._results import RumorError, WaitError, answer_of, handled
-from ._runtimes import new_thread
 from ._sockets import Limit
 from ._stream import BRIEF_SECONDS, log
+from ._threads import new_thread
 
 MAX_KEYS = 4096
 MAX_CHARACTERS = 500_000
@@ -116,7 +116,7 @@ class Purges:
         self._changed.notify_all()
         if self._queue and not self._has_sender:
             try:
-                new_thread("rumor-purge", self._run).start()
+                new_thread("purge", self._run).start()
             except RuntimeError:  # some versions of Python start no thread during the exit
                 return False
             self._has_sender = True

@@ -1,13 +1,11 @@
 """When and where a thread can begin: under uWSGI, gevent and eventlet, and after a fork."""
 
 import sys
-import threading
 import time
 import traceback
 from collections.abc import Callable
 from typing import Any
 
-from ._process import process_id
 from ._results import RumorError
 
 # A child that only starts another program is gone after this time.
@@ -15,20 +13,6 @@ EXEC_SECONDS = 0.1
 # These workers patch the standard library after their fork, and a thread that began earlier would break.
 PATCHING_WORKERS = {"gunicorn.workers.ggevent", "gunicorn.workers.geventlet"}
 MAX_PATCH_SECONDS = 30
-
-
-def new_thread(name: str, target: Callable[[], object]) -> threading.Thread:
-    """It does not keep the program from exiting."""
-    process = process_id()
-
-    def run() -> None:
-        target()
-        # A greenlet survives a fork, but Python has forgotten it there, and would report an error at its end.
-        if process != process_id() and thread not in threading.enumerate():
-            threading.Event().wait()
-
-    thread = threading.Thread(target=run, name=name, daemon=True)
-    return thread
 
 
 def _uwsgi() -> Any:

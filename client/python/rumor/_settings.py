@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from ._local import has_dropped_security, local_tokens, sign_of_security, variable
 from ._results import RumorError
+from ._threads import openssl_lock
 from ._token import File, Token, read_token
 
 
@@ -106,9 +107,10 @@ class Settings:
     def tls(self, with_certificate: bool = True) -> ssl.SSLContext:
         """Reads the files again, because they can be rotated."""
         try:
-            context = ssl.create_default_context(cafile=self._ca_file or None)
-            if self._certificate and with_certificate:
-                context.load_cert_chain(self._certificate, self._key)
+            with openssl_lock.get():
+                context = ssl.create_default_context(cafile=self._ca_file or None)
+                if self._certificate and with_certificate:
+                    context.load_cert_chain(self._certificate, self._key)
         except OSError as error:
             if isinstance(error, PermissionError) and with_certificate in self._contexts:
                 return self._contexts[with_certificate]

@@ -4,11 +4,18 @@ import io
 import ipaddress
 import math
 import queue
+import selectors
 import socket
+import ssl
 import threading
 import time
+from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
+
+from ._threads import openssl_lock
+
+T = TypeVar("T")
 
 
 class Limit(NamedTuple):
@@ -35,14 +42,28 @@ class LimitedSocket:
     def __init__(self, raw: socket.socket, limit: Limit) -> None:
         self.raw, self.limit = raw, limit
 
-    def next_step(self) -> socket.socket:
-        self.raw.settimeout(self.limit.left())
-        return self.raw
+    def step(self, action: Callable[..., T], *arguments: object) -> T:
+        """Runs a method of the socket within the limit."""
+        # The sockets of gevent and eventlet have other types, and never run beside a fork.
+        if type(self.raw).__module__ != "ssl":
+            self.raw.settimeout(self.limit.left())
+            return action(*arguments)
+        self.raw.settimeout(0)
+        limit = Limit.total(self.limit.left())
+        while True:
+            try:
+                with openssl_lock.get():
+                    return action(*arguments)
+            except (ssl.SSLWantReadError, ssl.SSLWantWriteError) as want:
+                event = selectors.EVENT_READ if isinstance(want, ssl.SSLWantReadError) else selectors.EVENT_WRITE
+            with getattr(selectors, "PollSelector", selectors.SelectSelector)() as selector:
+                selector.register(self.raw, event)
+                selector.select(limit.left())
 
     def sendall(self, data: bytes) -> None:
         rest = memoryview(data)
         while rest:
-            rest = rest[self.next_step().send(rest) :]
+            rest = rest[self.step(self.raw.send, rest) :]
 
     def makefile(self, mode: str) -> io.BufferedReader:
         return io.BufferedReader(_Reader(self))
@@ -59,7 +80,7 @@ class _Reader(io.RawIOBase):
         return True
 
     def readinto(self, buffer: Any) -> int:
-        return self._source.next_step().recv_into(buffer)
+        return self._source.step(self._source.raw.recv_into, buffer)
 
 
 def connect(host: str, port: int, limit: Limit) -> LimitedSocket:

@@ -21,8 +21,9 @@ from ._acks import SIGN_OF_LIFE_SECONDS, Acks, Failure
 from ._http import Connection, Http, target
 from ._lease import Lease, now
 from ._results import Json, RumorError
-from ._runtimes import check_server, forks_without_hooks, new_thread
+from ._runtimes import check_server, forks_without_hooks
 from ._sockets import Limit
+from ._threads import new_thread
 
 log = logging.getLogger("rumor")
 # An idle stream has an empty line every 2 s.
@@ -87,7 +88,7 @@ class Stream(ABC):
         self._changed, self._settling = threading.Event(), threading.Lock()
         # The first caller of `begin` takes this lock for ever.
         self._begun = threading.Lock()
-        self._thread = new_thread("rumor-stream", self._run)
+        self._thread = new_thread("stream", self._run)
 
     @abstractmethod
     def _open(self, connection: Connection, limit: Limit) -> HTTPResponse: ...

@@ -1,7 +1,6 @@
 """Keeps the values of a prefix in memory."""
 
 import asyncio
-import time
 from collections import deque
 from collections.abc import Callable, ItemsView, Iterator, Mapping, ValuesView
 from http.client import HTTPResponse
@@ -16,7 +15,8 @@ from ._process import PerProcess
 from ._results import Json, RumorError, content
 from ._runtimes import forks_without_hooks
 from ._sockets import Limit
-from ._stream import BRIEF_SECONDS, Stream, describe
+from ._stream import SETTLE_SECONDS, Stream, describe
+from ._threads import await_threads
 
 Value = TypeVar("Value")
 OnChange = Callable[[Mapping[str, Value]], object] | None
@@ -158,7 +158,7 @@ class Values(Handle[WatchStream], Mapping[str, Value], Generic[Value]):
         brief.start()
         brief.on_end = lambda: None
         brief.stop()
-        brief.await_end(time.monotonic() + BRIEF_SECONDS)
+        await_threads(SETTLE_SECONDS)
         stream.values = brief.values
 
 

@@ -383,8 +383,9 @@ class PurgeTest(CacheTest):
     def test_an_exit_stores_the_queue(self) -> None:
         self.daemon.on_purge = lambda request: UNCONFIRMED if request.query["within"] == "1ms" else FAILED
         self.run_program(f"""
-            import contextlib, rumor._handle as handles
+            import contextlib, logging, rumor._handle as handles
             from rumor import RumorError
+            logging.disable()
             handles.BRIEF_SECONDS = {PATIENCE}
             with contextlib.suppress(RumorError):
                 rumor.cache("rows").purge("a", within=0.01)

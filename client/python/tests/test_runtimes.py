@@ -2,6 +2,8 @@
 
 import asyncio
 import os
+import socket
+import ssl
 import subprocess
 import sys
 import threading
@@ -77,6 +79,26 @@ class ForkTest(ClientTest):
         self.in_child(lambda: (watch["a"], flags["a"]) == ("2", 2))
         self.daemon.refuses_streams = True
         self.in_child(lambda: (watch["a"], flags["a"], flags.connected) == ("1", 1, False))
+
+    def test_a_fork_waits_for_openssl_but_not_for_a_handshake(self) -> None:
+        began, has_ended, create = threading.Event(), threading.Event(), ssl.create_default_context
+
+        def create_slowly(cafile: None) -> ssl.SSLContext:
+            began.set()
+            time.sleep(0.1)
+            has_ended.set()
+            return create()
+
+        self.patch("ssl.create_default_context", create_slowly)
+        with socket.create_server(("127.0.0.1", 0)) as hung:
+            rumor = Rumor(f"https://127.0.0.1:{hung.getsockname()[1]}", timeout=PATIENCE)
+            request = self.in_thread(rumor.get, "key")
+            began.wait(PATIENCE)
+            self.in_child(has_ended.is_set)
+            with hung.accept()[0] as handshake:
+                handshake.recv(1)
+                self.in_child(lambda: True)
+                self.assertFalse(request.done())
 
     def test_a_subprocess_starts_no_thread(self) -> None:
         def check() -> None:
