@@ -382,7 +382,9 @@ class ClientCachesIT extends ClientScenarios {
             await().untilAsserted(() -> assertThat(writer.driver().log()).contains("read", "cache." + name));
             if (language != Language.JAVA) {
                 await().until(
-                                () -> writer.driver().call("error", "cache", name).asString(),
+                                () -> writer.driver()
+                                        .call("error", "cache", name)
+                                        .asString(),
                                 error -> error.contains("cache." + name));
             }
         });

@@ -2,6 +2,7 @@ package dev.rumor.trial;
 
 import dev.rumor.node.TestTimeout;
 import dev.rumor.trial.broadcasts.BroadcastTrial;
+import dev.rumor.trial.caches.CacheTrial;
 import dev.rumor.trial.consul.ConsulTrial;
 import dev.rumor.trial.consumers.ClientRateTrial;
 import dev.rumor.trial.consumers.ConsumerRateTrial;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
             ConsulTrial.class,
             ConsumerRateTrial.class,
             ClientRateTrial.class,
+            CacheTrial.class,
             HandledWaitTrial.class,
             IdleConsumersTrial.class,
             FleetTrial.class,

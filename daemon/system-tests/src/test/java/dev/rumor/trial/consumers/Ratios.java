@@ -14,7 +14,7 @@ public final class Ratios {
                 .toArray());
     }
 
-    static String verdict(boolean isMet) {
+    public static String verdict(boolean isMet) {
         return isMet ? "met" : "MISSED";
     }
 }
