@@ -51,7 +51,7 @@ final class Driver implements AutoCloseable {
             String id, @Nullable Integer hosts, @Nullable Integer processes) {}
 
     /// @param calls the payloads and gaps of a consumer, or the maps that a watch has offered
-    record HandleState(boolean connected, List<Object> calls, Map<String, Object> values) {}
+    record HandleState(boolean connected, List<Object> calls, Map<String, ?> values) {}
 
     /// An error that the client has thrown.
     static final class ClientFailure extends RuntimeException {

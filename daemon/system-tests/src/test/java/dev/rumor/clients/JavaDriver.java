@@ -212,8 +212,7 @@ final class JavaDriver {
                         });
         return new Started(
                 watch,
-                () -> new Driver.HandleState(
-                        watch.isConnected(), List.copyOf(calls), Map.copyOf(encoded.apply(watch.values()))));
+                () -> new Driver.HandleState(watch.isConnected(), List.copyOf(calls), encoded.apply(watch.values())));
     }
 
     private Started flags(JsonNode request) {
