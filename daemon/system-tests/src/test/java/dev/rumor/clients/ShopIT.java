@@ -244,7 +244,7 @@ class ShopIT {
             CommandResult result = deploy("maybe", Duration.ofHours(1));
             assertThat(result.code()).as(result.text()).isOne();
             Matcher failure =
-                    Pattern.compile("failed: (n\\d): .*checkout must be").matcher(result.text());
+                    Pattern.compile("failed: (n\\d): .*checkout'? must be").matcher(result.text());
             assertThat(failure.find()).as(result.text()).isTrue();
 
             // Each watch gets this value after all earlier ones.
