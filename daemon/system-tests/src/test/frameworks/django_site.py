@@ -1,3 +1,4 @@
+# mypy: disable-error-code="import-not-found, import-untyped"
 """The Django site of FrameworksIT. The Java package dev.rumor.frameworks describes its requests."""
 
 import os
@@ -33,7 +34,12 @@ def read(row: int, request: int) -> str:
             cursor.execute("select load_row(%s)", [row])
             return f"{cursor.fetchone()[0]} {request}"
 
-    return str(cache.get_or_set(str(row), load))
+    # Both ways to fill a cache are usual.
+    if row % 2:
+        return str(cache.get_or_set(str(row), load))
+    if (value := cache.get(str(row))) is None:
+        cache.set(str(row), value := load())
+    return str(value)
 
 
 def save(row: int, version: int) -> str:

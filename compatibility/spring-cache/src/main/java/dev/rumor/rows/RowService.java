@@ -1,5 +1,7 @@
 package dev.rumor.rows;
 
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -54,9 +56,11 @@ public class RowService {
     static class Pages {
 
         private final Rows rows;
+        private final MeterRegistry meters;
 
-        Pages(Rows rows) {
+        Pages(Rows rows, MeterRegistry meters) {
             this.rows = rows;
+            this.meters = meters;
         }
 
         @GetMapping("/{row}/{request}")
@@ -66,8 +70,14 @@ public class RowService {
 
         @PostMapping("/{row}/{version}")
         public String save(@PathVariable("row") int row, @PathVariable("version") long version) {
+            double before = unconfirmedPurges();
             rows.save(row, version);
-            return "confirmed";
+            return unconfirmedPurges() == before ? "confirmed" : "unconfirmed";
+        }
+
+        private double unconfirmedPurges() {
+            FunctionCounter counter = meters.find("cache.purges.unconfirmed").functionCounter();
+            return counter == null ? 0 : counter.count();
         }
     }
 }

@@ -51,7 +51,7 @@ enum Framework {
                         "--class-path=" + Checkout.ROOT.resolve(SPRING_TARGET + "classes") + ":"
                                 + Checkout.read(SPRING_TARGET + "classpath"),
                         "dev.rumor.rows.RowService",
-                        "--spring.profiles.active=" + cache,
+                        "--spring.cache.type=" + cache.replace("local", "simple"),
                         "--server.port=" + port);
             case NODE -> List.of("CACHE=" + cache, "PORT=" + port, "node", "" + SCRIPTS.resolve("service.mjs"));
         };
