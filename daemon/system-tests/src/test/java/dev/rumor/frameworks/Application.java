@@ -8,6 +8,7 @@ import dev.rumor.acceptance.Program;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.Socket;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +52,7 @@ final class Application {
                 .failFast(() -> assertThat(program.isAlive())
                         .as("%s %s", program.outputLines(), program.errorLines())
                         .isTrue())
-                .ignoreExceptionsInstanceOf(IOException.class)
+                .ignoreException(ConnectException.class)
                 .until(() -> !request("GET /0/0").isEmpty());
         isServing = true;
     }

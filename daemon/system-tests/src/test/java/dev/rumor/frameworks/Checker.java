@@ -6,6 +6,7 @@ import dev.rumor.frameworks.History.Save;
 import dev.rumor.frameworks.History.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,37 +16,52 @@ import java.util.stream.Stream;
 /// Checks a finished history: no read is stale after a confirmed purge, no request fails, and each save keeps the
 /// [Promise] of its time.
 ///
-/// The limits must not depend on the speed of the machine. So the delay of a save excludes the time of a usual save,
+/// The limits must not depend on the speed of the machine. So the *delay* of a save excludes the delay of a usual save,
 /// and the stalls that the [StallMeter] has measured meanwhile. A wait for a lease or a deadline takes seconds that
-/// neither of them explains.
+/// neither of them explains. During an overload, a single save proves nothing, but the median must still keep the limit.
 final class Checker {
 
     /// The time in which a promise holds for an application.
-    private record Period(Expectation expectation, Span span) {}
+    private record Period(String application, Span span, Situation situation) {}
+
+    private record Situation(String phase, Promise promise) {}
 
     private final History history;
     private final List<Period> periods = new ArrayList<>();
 
-    /// The median of the saves in the first phase, which has no fault.
-    private final long usualSave;
+    /// A save belongs to the most lenient of its situations.
+    private final Map<Situation, List<Save>> groups = new LinkedHashMap<>();
+
+    /// The median in the first situation, which has no fault.
+    private final long usualDelay;
 
     Checker(History history) {
         this.history = history;
-        Map<String, Long> ends = new LinkedHashMap<>();
+        Map<String, Long> ends = new HashMap<>();
         for (Expectation each : List.copyOf(history.expectations).reversed()) {
-            long end = ends.getOrDefault(each.application(), Long.MAX_VALUE);
-            periods.addFirst(new Period(each, new Span(each.start(), end)));
+            Span span = new Span(each.start(), ends.getOrDefault(each.application(), Long.MAX_VALUE));
+            periods.addFirst(new Period(each.application(), span, new Situation(each.phase(), each.promise())));
             ends.put(each.application(), each.start());
         }
-        usualSave = median(history.saves.stream()
-                .filter(save -> periodsOf(save).stream().anyMatch(this::isInFirstPhase))
-                .map(save -> save.span().length()));
+        for (Save save : history.saves) {
+            periodsOf(save).stream()
+                    .map(Period::situation)
+                    .max(Comparator.comparing(Situation::promise))
+                    .ifPresent(each -> groups.computeIfAbsent(each, _ -> new ArrayList<>()).add(save));
+        }
+        usualDelay = median(groups.values().stream().limit(1).flatMap(List::stream).map(each -> unstalled(each.span())));
     }
 
     List<String> violations() {
         Stream<String> failures = history.failures.stream().map("failed request: "::concat);
-        Stream<String> broken = history.saves.stream().filter(history::canJudge).flatMap(this::brokenPromises);
-        return Stream.of(staleReads(), failures, broken).flatMap(each -> each).toList();
+        Stream<String> broken = groups.values().stream()
+                .flatMap(List::stream)
+                .filter(history::canJudge)
+                .flatMap(this::brokenPromises);
+        Stream<String> slow = groups.keySet().stream()
+                .filter(each -> median(delays(groups.get(each))) > each.promise.limit.toMillis())
+                .map(each -> "late median: " + each);
+        return Stream.of(staleReads(), failures, broken, slow).flatMap(each -> each).toList();
     }
 
     private Stream<String> staleReads() {
@@ -62,71 +78,51 @@ final class Checker {
     /// in all, and one of them must allow its result.
     private Stream<String> brokenPromises(Save save) {
         List<Period> spanned = periodsOf(save);
-        if (spanned.isEmpty()) {
-            return Stream.of();
-        }
-        List<Promise> promises =
-                spanned.stream().map(each -> each.expectation.promise()).toList();
-        String text = "%s with a delay of %d ms, against %s"
-                .formatted(
-                        save,
-                        delay(save.span()),
-                        spanned.stream().map(Period::expectation).toList());
-        if (promises.stream().noneMatch(each -> each.allows(save.isConfirmed()))) {
+        String text = "%s with a delay of %d ms, in %s".formatted(save, delay(save.span()), spanned);
+        if (spanned.stream().noneMatch(each -> each.situation.promise.allows(save.isConfirmed()))) {
             return Stream.of("wrong result: " + text);
         }
-        boolean isLate = promises.stream().allMatch(each -> exceeds(save.span(), each))
-                || spanned.stream().anyMatch(each -> exceeds(each.span.cut(save.span()), each.expectation.promise()));
+        boolean isLate = spanned.stream().allMatch(each -> exceeds(save.span(), each))
+                || spanned.stream().anyMatch(each -> exceeds(each.span.cut(save.span()), each));
         return isLate ? Stream.of("late purge: " + text) : Stream.of();
-    }
-
-    private boolean exceeds(Span span, Promise promise) {
-        return delay(span) > promise.limit.toMillis();
-    }
-
-    private long delay(Span span) {
-        return Math.max(0, span.length() - history.stalledIn(span) - usualSave);
     }
 
     private List<Period> periodsOf(Save save) {
         return periods.stream()
-                .filter(each -> each.expectation.application().equals(save.application()))
-                .filter(each -> each.span.overlap(save.span()) > 0)
+                .filter(each -> each.application.equals(save.application()) && each.span.overlap(save.span()) > 0)
                 .toList();
     }
 
-    private boolean isInFirstPhase(Period period) {
-        return period.expectation.phase().equals(history.expectations.element().phase());
+    private boolean exceeds(Span span, Period period) {
+        return delay(span) > period.situation.promise.limit.toMillis();
     }
 
-    /// A table of the saves by phase and promise, in milliseconds. A save counts for its most lenient promise.
+    private Stream<Long> delays(List<Save> saves) {
+        return saves.stream().map(each -> delay(each.span()));
+    }
+
+    private long delay(Span span) {
+        return Math.max(0, unstalled(span) - usualDelay);
+    }
+
+    private long unstalled(Span span) {
+        return span.length() - history.stalledIn(span);
+    }
+
+    /// A table of the saves in each situation, with times in milliseconds.
     List<String> report() {
-        Map<String, List<Save>> groups = new LinkedHashMap<>();
-        for (Save save : history.saves) {
-            periodsOf(save).stream()
-                    .map(Period::expectation)
-                    .max(Comparator.comparing(Expectation::promise))
-                    .map(each -> "%-18s %-20s".formatted(each.phase(), each.promise()))
-                    .ifPresent(label -> groups.computeIfAbsent(label, _ -> new ArrayList<>())
-                            .add(save));
-        }
         List<String> lines = new ArrayList<>();
-        lines.add(" ".repeat(39) + "    saves   judged confirmed   median  longest  longest delay");
-        groups.forEach((label, saves) -> lines.add("%s %8d %8d %9d %8d %8d %14d"
-                .formatted(
-                        label,
-                        saves.size(),
-                        saves.stream().filter(history::canJudge).count(),
-                        saves.stream().filter(Save::isConfirmed).count(),
-                        median(saves.stream().map(each -> each.span().length())),
-                        saves.stream()
-                                .mapToLong(each -> each.span().length())
-                                .max()
-                                .orElseThrow(),
-                        saves.stream()
-                                .mapToLong(each -> delay(each.span()))
-                                .max()
-                                .orElseThrow())));
+        String format = "%-16s %-20s %6s %7s %10s %7s %8s %14s";
+        lines.add(format.formatted("phase", "promise", "saves", "judged", "confirmed", "median", "longest", "longest delay"));
+        groups.forEach((situation, saves) -> lines.add(format.formatted(
+                situation.phase,
+                situation.promise,
+                saves.size(),
+                saves.stream().filter(history::canJudge).count(),
+                saves.stream().filter(Save::isConfirmed).count(),
+                median(saves.stream().map(each -> each.span().length())),
+                saves.stream().mapToLong(each -> each.span().length()).max().orElseThrow(),
+                delays(saves).max(Long::compare).orElseThrow())));
         long hits = history.reads.stream().filter(Read::isHit).count();
         lines.add("%d reads, %d hits".formatted(history.reads.size(), hits));
         return lines;
@@ -134,6 +130,6 @@ final class Checker {
 
     private static long median(Stream<Long> values) {
         List<Long> sorted = values.sorted().toList();
-        return sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2);
+        return sorted.isEmpty() ? 0 : sorted.get((sorted.size() - 1) / 2);
     }
 }

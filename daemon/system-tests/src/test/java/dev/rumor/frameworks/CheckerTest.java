@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("processes")
 class CheckerTest {
 
-    /// Has a usual save of 50 ms, which has confirmed version 1 of row 0.
+    /// Has a usual save of 50 ms, which has confirmed version 1 of row 0, and quick saves of another row.
     private static History history() {
         History history = new History();
         history.expectations.addAll(List.of(
@@ -25,6 +25,8 @@ class CheckerTest {
                 new Expectation("a", 18_000, "frozen", SUCCESS_AT_ONCE),
                 new Expectation("a", 50_000, "absent", FAILURE_AT_ONCE)));
         history.saves.add(new Save("a", new Span(100, 150), 0, 1, true));
+        history.saves.add(new Save("a", new Span(10_100, 10_150), 2, 1, true));
+        history.saves.add(new Save("a", new Span(18_100, 18_150), 2, 2, true));
         return history;
     }
 
@@ -43,7 +45,7 @@ class CheckerTest {
     private static List<String> checkSave(long start, long end, boolean isConfirmed, Span... stalls) {
         History history = history();
         history.saves.add(new Save("a", new Span(start, end), 0, 2, isConfirmed));
-        history.stalls.addAll(List.of(stalls));
+        List.of(stalls).forEach(history::addStall);
         return kinds(history);
     }
 
@@ -78,17 +80,22 @@ class CheckerTest {
     }
 
     @Test
-    void aPauseOfTheMachineExcusesSavesUntilTheFleetHasRecovered() {
-        Span pause = new Span(20_000, 22_000);
+    void anOverloadExcusesSavesUntilTheFleetHasRecovered() {
+        Span[] stalls = {new Span(20_000, 20_900), new Span(21_000, 21_900)};
 
-        assertThat(checkSave(30_000, 36_000, false, pause)).isEmpty();
-        assertThat(checkSave(40_000, 46_000, true, pause)).containsExactly("late purge");
+        assertThat(checkSave(30_000, 36_000, false, stalls)).isEmpty();
+        assertThat(checkSave(40_000, 46_000, true, stalls)).containsExactly("late purge");
     }
 
     @Test
-    void aPauseExcusesNoStaleReadAndNoFailedRequest() {
+    void anOverloadDoesNotExcuseThatMostSavesAreLate() {
+        assertThat(checkSave(55_000, 64_000, false, new Span(52_000, 57_000))).containsExactly("late median");
+    }
+
+    @Test
+    void anOverloadExcusesNoStaleReadAndNoFailedRequest() {
         History history = history();
-        history.stalls.add(new Span(0, 5_000));
+        history.addStall(new Span(0, 5_000));
         history.reads.add(new Read("b", new Span(200, 210), 0, 0, true));
         history.failures.add("connection refused");
 

@@ -38,6 +38,7 @@ enum Framework {
                         "django_site",
                         "--bind=0.0.0.0:" + port,
                         "--workers=" + DJANGO_WORKERS,
+                        "--no-control-socket",
                         "--timeout=0"); // gunicorn must not kill a frozen worker
             case SPRING ->
                 List.of(

@@ -7,10 +7,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// All that has happened in a run. Times are milliseconds since its start.
 final class History {
 
-    /// In a longer stall, healthy processes can miss their renewals and heartbeats, and then rightly count as silent.
-    private static final long PAUSE = 1_000;
+    /// The machine is overloaded if it stalls for half of this time. Healthy processes can then miss their renewals and
+    /// heartbeats, and rightly count as silent.
+    private static final long WINDOW = 3_000;
 
-    /// The time in which the fleet recovers from such a pause.
+    /// The time in which the fleet recovers from an overload.
     private static final long RECOVERY = 15_000;
 
     record Span(long start, long end) {
@@ -42,6 +43,7 @@ final class History {
     /// The times in which a [StallMeter] had to wait for a processor or for the disk.
     final Queue<Span> stalls = new ConcurrentLinkedQueue<>();
 
+    private final Queue<Span> overloads = new ConcurrentLinkedQueue<>();
     private final long origin = System.nanoTime();
 
     long now() {
@@ -56,12 +58,19 @@ final class History {
         return stalls.stream().mapToLong(span::overlap).sum();
     }
 
-    boolean hasPauseIn(Span span) {
-        return stalls.stream().anyMatch(each -> each.length() > PAUSE && each.overlap(span) > 0);
+    void addStall(Span stall) {
+        stalls.add(stall);
+        if (stalledIn(new Span(stall.end - WINDOW, stall.end)) > WINDOW / 2) {
+            overloads.add(stall);
+        }
     }
 
-    /// False if a pause of the machine can explain any delay of the save.
+    boolean hasOverloadIn(Span span) {
+        return overloads.stream().anyMatch(each -> each.overlap(span) > 0);
+    }
+
+    /// False if an overload of the machine can explain any delay of the save.
     boolean canJudge(Save save) {
-        return !hasPauseIn(new Span(save.span.start - RECOVERY, save.span.end));
+        return !hasOverloadIn(new Span(save.span.start - RECOVERY, save.span.end));
     }
 }

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.frameworks.History.Expectation;
 import dev.rumor.frameworks.History.Read;
-import dev.rumor.frameworks.History.Span;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +38,7 @@ final class Scenario {
     /// After this time without a host, purges succeed again. The daemons have the default `--failure-timeout`.
     private static final Duration SILENCE = Duration.ofMinutes(1);
 
+    private static final Duration SHORT_OVERLOAD = Duration.ofSeconds(20);
     private static final int SAVES = 3;
     private static final int HITS = 5;
 
@@ -53,7 +53,7 @@ final class Scenario {
         this.load = load;
         this.history = history;
         all = fleet.applications;
-        awaitSuccess(all);
+        awaitSuccess(all); // the first requests load classes and open connections
     }
 
     void run(Phase next) throws IOException, InterruptedException {
@@ -162,11 +162,10 @@ final class Scenario {
         // The minute cannot have begun before the fault. The margin covers the last heartbeat before it.
         long earliestEnd = start + SILENCE.minus(PATIENCE).toMillis();
         expect(others, ANSWER_AT_ONCE, Math.max(absence, earliestEnd));
-        // A pause of the machine begins the minute again.
-        await("a minute without a pause").until(() -> {
-            Span minute = history.since(history.now() - SILENCE.toMillis());
-            return minute.start() > absence && !history.hasPauseIn(minute);
-        });
+        Thread.sleep(SILENCE);
+        if (history.hasOverloadIn(history.since(start))) {
+            awaitSuccess(others); // a daemon that is late begins the minute again
+        }
         expect(others, SUCCESS_AT_ONCE);
         fleet.awaitRemoval(lost);
         awaitSuccess(others);
@@ -201,7 +200,7 @@ final class Scenario {
         }
     }
 
-    /// Only saves that the checker can judge count, so a phase takes longer on a machine that pauses.
+    /// Waits out a short overload, so that the checker can judge these saves.
     private void awaitSaves(List<Application> applications, boolean isConfirmed) {
         long start = history.now();
         for (Application each : applications) {
@@ -212,7 +211,8 @@ final class Scenario {
                     () -> history.saves.stream()
                             .filter(save -> save.application().equals(each.name)
                                     && save.span().start() > start)
-                            .filter(save -> save.isConfirmed() == isConfirmed && history.canJudge(save)));
+                            .filter(save -> save.isConfirmed() == isConfirmed)
+                    .filter(save -> history.canJudge(save) || save.span().start() > start + SHORT_OVERLOAD.toMillis()));
         }
     }
 
