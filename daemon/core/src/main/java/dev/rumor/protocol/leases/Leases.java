@@ -18,6 +18,9 @@ public final class Leases {
     /// How long a process is current after it has asked for a lease.
     public static final long LEASE_MILLIS = 6_000;
 
+    /// A purge fails after five seconds without a majority. A silent link needs two of them to count as down.
+    private static final long PATIENCE_MILLIS = 3_000;
+
     private static final long MILLI = 1_000_000;
     private static final long REVIEW_NANOS = 1_000 * MILLI;
 
@@ -103,6 +106,14 @@ public final class Leases {
 
     public boolean isInTerm() {
         return isInTerm;
+    }
+
+    /// How long a purge may still wait for members that this node has lost together. They are absent only much later.
+    public long patienceMillis() {
+        return silences.halfLost().stream()
+                .map(lost -> PATIENCE_MILLIS - (host.nanos() - lost) / MILLI)
+                .findAny()
+                .orElse(Long.MAX_VALUE);
     }
 
     /// Whether a wait needs the result of this entry. Neither a removal nor a silence ends a lease by itself.

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// Measures for how long this node has had a majority without a member. Such a member has had no majority itself.
@@ -21,6 +22,7 @@ final class Silences {
     private Set<Origin> reached = new LinkedHashSet<>();
     private long majoritySince = NEVER;
     private long halfSince = NEVER;
+    private long halfLost = NEVER;
     private long margin = -1;
 
     /// @param nanos see [Leases#silenceMillis]
@@ -43,6 +45,7 @@ final class Silences {
 
     /// @param newMargin the [Electorate#margin] of the members that this node reaches
     void setMargin(long newMargin, long now) {
+        halfLost = newMargin >= 0 ? NEVER : margin >= 0 ? now : halfLost;
         margin = newMargin;
         majoritySince = margin > 0 ? Math.min(majoritySince, now) : NEVER;
         halfSince = margin >= 0 ? Math.min(halfSince, now) : NEVER;
@@ -72,6 +75,11 @@ final class Silences {
     /// Half of the members are enough to show that the others have no majority.
     boolean hasHalfSince(long time) {
         return halfSince <= time;
+    }
+
+    /// When this node stopped reaching half of the members. Empty if it reaches them, or never has.
+    OptionalLong halfLost() {
+        return halfLost == NEVER ? OptionalLong.empty() : OptionalLong.of(halfLost);
     }
 
     boolean missesSince(Origin origin, long time) {

@@ -118,6 +118,20 @@ class LeasesTest implements LeaseHost {
     }
 
     @Test
+    void thePatienceOfPurgesRunsOnlyInAMinority() {
+        miss(C);
+        run(9);
+        assertThat(leases.patienceMillis()).isEqualTo(Long.MAX_VALUE);
+
+        miss(B, C);
+        run(2);
+        assertThat(leases.patienceMillis()).isEqualTo(1_000);
+
+        miss(B);
+        assertThat(leases.patienceMillis()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
     void anEndedLeaseRemainsEndedAfterARestart() {
         publish(C, 1);
         miss(C);

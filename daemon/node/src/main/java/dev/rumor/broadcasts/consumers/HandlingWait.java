@@ -247,7 +247,8 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     }
 
     private long remainingMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+        long millis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+        return awaited.isPurge() ? Math.min(millis, parts.leases().leases().patienceMillis()) : millis;
     }
 
     private int holdMillis() {
