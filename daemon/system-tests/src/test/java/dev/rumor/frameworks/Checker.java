@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 ///
 /// The limits must not depend on the speed of the machine. So the *delay* of a save excludes the delay of a usual save,
 /// and the stalls that the [StallMeter] has measured meanwhile. A wait for a lease or a deadline takes seconds that
-/// neither of them explains. During an overload, a single save proves nothing, but the median must still keep the limit.
+/// neither of them explains. During an overload, a single save proves nothing, but the median must still keep the
+/// limit.
 final class Checker {
 
     /// The time in which a promise holds for an application.
@@ -47,9 +48,11 @@ final class Checker {
             periodsOf(save).stream()
                     .map(Period::situation)
                     .max(Comparator.comparing(Situation::promise))
-                    .ifPresent(each -> groups.computeIfAbsent(each, _ -> new ArrayList<>()).add(save));
+                    .ifPresent(each ->
+                            groups.computeIfAbsent(each, _ -> new ArrayList<>()).add(save));
         }
-        usualDelay = median(groups.values().stream().limit(1).flatMap(List::stream).map(each -> unstalled(each.span())));
+        usualDelay =
+                median(groups.values().stream().limit(1).flatMap(List::stream).map(each -> unstalled(each.span())));
     }
 
     List<String> violations() {
@@ -61,7 +64,9 @@ final class Checker {
         Stream<String> slow = groups.keySet().stream()
                 .filter(each -> median(delays(groups.get(each))) > each.promise.limit.toMillis())
                 .map(each -> "late median: " + each);
-        return Stream.of(staleReads(), failures, broken, slow).flatMap(each -> each).toList();
+        return Stream.of(staleReads(), failures, broken, slow)
+                .flatMap(each -> each)
+                .toList();
     }
 
     private Stream<String> staleReads() {
@@ -113,7 +118,8 @@ final class Checker {
     List<String> report() {
         List<String> lines = new ArrayList<>();
         String format = "%-16s %-20s %6s %7s %10s %7s %8s %14s";
-        lines.add(format.formatted("phase", "promise", "saves", "judged", "confirmed", "median", "longest", "longest delay"));
+        lines.add(format.formatted(
+                "phase", "promise", "saves", "judged", "confirmed", "median", "longest", "longest delay"));
         groups.forEach((situation, saves) -> lines.add(format.formatted(
                 situation.phase,
                 situation.promise,

@@ -3,7 +3,6 @@ package dev.rumor.frameworks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.OneAtATime;
-import dev.rumor.acceptance.JavaOptions;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.frameworks.Scenario.Phase;
 import dev.rumor.trial.fleet.Sandbox;
@@ -53,7 +52,6 @@ class FrameworksIT {
 
     private List<String> violations(String cache, String phases) throws IOException, InterruptedException {
         List.of("unshare", "nsenter", "ip", "nft", "django-python", "node").forEach(ExternalTool::required);
-        JavaOptions.of("daemon"); // the launcher may have to build the program, and the sandbox has no network
         StringWriter output = new StringWriter();
         try (Database _ = new Database(databaseDirectory)) {
             List<String> arguments = List.of("" + directory, "" + databaseDirectory, cache, phases);

@@ -63,6 +63,14 @@ final class Load implements AutoCloseable {
         }
     }
 
+    /// Sends as many saves as a Django site has workers, and does not wait for the answers. Nobody reads their rows.
+    void saveInEachWorker(Application application) {
+        for (int k = 0; k < Framework.DJANGO_WORKERS; k++) {
+            int row = rows + k;
+            threads.execute(() -> save(application, row));
+        }
+    }
+
     private void read(Application application, int row) {
         long request = counter.incrementAndGet();
         send(application, "GET /" + row + "/" + request, (answer, span) -> {
@@ -77,7 +85,7 @@ final class Load implements AutoCloseable {
         send(application, "POST /" + row + "/" + version, (answer, span) -> {
             boolean isConfirmed = answer.equals("confirmed");
             history.saves.add(new Save(application.name, span, row, version, isConfirmed));
-            if (isConfirmed) {
+            if (isConfirmed && row < rows) {
                 purgedRows.forEach(each -> each.offer(row));
             }
         });

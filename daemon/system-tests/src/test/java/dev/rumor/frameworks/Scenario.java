@@ -116,7 +116,9 @@ final class Scenario {
         List<Application> own = fleet.on(stopped);
         expect(own, ANSWER_BY_DEADLINE);
         stopped.forEach(Host::stopDaemon);
-        Thread.sleep(PATIENCE.plus(Load.SAVE_PAUSE)); // a client counts from its first failed purge
+        // Each process counts the five seconds from its own first failed purge.
+        own.stream().filter(each -> each.framework == Framework.DJANGO).forEach(load::saveInEachWorker);
+        Thread.sleep(PATIENCE.plus(Load.SAVE_PAUSE));
         expect(own, FAILURE_AT_ONCE);
         awaitSaves(own, false);
         awaitSuccess(fleet.on(fleet.without(stopped)));
@@ -133,7 +135,7 @@ final class Scenario {
         lost.forEach(Host::killDaemon);
         outlive(lost, start);
 
-        fleet.network.repair();
+        repairNetwork();
         lost.forEach(Host::startDaemon);
         fleet.on(lost).forEach(Application::start);
         awaitReturn(lost);
@@ -148,8 +150,7 @@ final class Scenario {
         outlive(lost, start);
         awaitSaves(fleet.on(lost), false);
 
-        expect(fleet.on(lost), ANSWER_BY_DEADLINE);
-        fleet.network.repair();
+        repairNetwork();
         awaitReturn(lost);
     }
 
@@ -169,7 +170,12 @@ final class Scenario {
         expect(others, SUCCESS_AT_ONCE);
         fleet.awaitRemoval(lost);
         awaitSuccess(others);
-        expect(others, SUCCESS_AFTER_LEASE);
+    }
+
+    /// A removed host first appears with its old entries, and purges cannot know whether these have leases.
+    private void repairNetwork() throws IOException, InterruptedException {
+        expect(all, ANSWER_BY_DEADLINE);
+        fleet.network.repair();
     }
 
     private void awaitReturn(List<Host> lost) {
@@ -212,7 +218,8 @@ final class Scenario {
                             .filter(save -> save.application().equals(each.name)
                                     && save.span().start() > start)
                             .filter(save -> save.isConfirmed() == isConfirmed)
-                    .filter(save -> history.canJudge(save) || save.span().start() > start + SHORT_OVERLOAD.toMillis()));
+                            .filter(save ->
+                                    history.canJudge(save) || save.span().start() > start + SHORT_OVERLOAD.toMillis()));
         }
     }
 

@@ -11,7 +11,7 @@
 /// | `POST /ROW/VERSION` | saves the row, and purges it | `confirmed` or `unconfirmed` |
 ///
 /// The frameworks only count an unconfirmed purge, so their applications compare this counter before and after a save.
-/// This is exact, because an application gets one save at a time.
+/// This is exact, because a process handles one save at a time.
 @NullMarked
 package dev.rumor.frameworks;
 
