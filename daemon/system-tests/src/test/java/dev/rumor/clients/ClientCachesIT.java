@@ -391,37 +391,51 @@ class ClientCachesIT extends ClientScenarios {
     }
 
     @Test
-    void aFrozenProcessDelaysAPurgeAndIsNotStaleWhenItThaws() {
+    void aSilentProcessDelaysAPurgeAndIsNotStaleAfterwards() {
         inEachLanguageAndEmbedded(language -> {
             CacheHandle writer = rows(start(language, n1));
-            CacheHandle frozen = rows(start(language, n2)).fill("a");
-            HeldLoad load = frozen.hold("loading " + frozen.driver().name);
-            CompletableFuture<Boolean> firstRead;
-            frozen.driver().signal("STOP");
-            try {
-                if (language == Language.EMBEDDED) {
-                    // The whole host is silent, so nobody can confirm that its lease has ended.
-                    assertThat(hosts.rumor(n1, "purge", writer.name(), "a", "--within=500ms")
-                                    .code())
-                            .isEqualTo(4);
+            CacheHandle frozen = rows(start(language, n2));
+            if (language == Language.EMBEDDED) {
+                // The whole host is silent, so nobody can confirm that its lease has ended.
+                freezeDuring(frozen, () -> {
+                    failure("wait", writer.beginPurge("a")::join);
                     pause(LAPSE);
-                } else {
-                    writer.purge("a");
+                });
+            } else {
+                // A process that thaws can learn of the purge before its first read. This one has only its clock.
+                try (Relay relay = Relay.to(hosts, n3)) {
+                    CacheHandle deaf = rows(start(language, relay.environment(), TestTimeout.LIMIT));
+                    deaf.fill("a");
+                    freezeDuring(frozen, () -> {
+                        relay.network().partition((_, _) -> true, true);
+                        writer.purge("a");
+                        assertPurged(deaf, "a");
+                    });
                 }
-                // The read competes with everything else that the process does when it thaws.
-                firstRead = CompletableFuture.supplyAsync(() -> frozen.has("a"), Thread::startVirtualThread);
-                pause(Duration.ofMillis(100));
-            } finally {
-                frozen.driver().signal("CONT");
             }
-            assertThat(firstRead.join()).as("a stale read").isFalse();
-
-            frozen.fill("a");
-            load.finish();
-            assertPurged(frozen, "loading " + frozen.driver().name);
             writer.purge("a");
             assertPurged(frozen, "a");
         });
+    }
+
+    /// Neither the key `a` nor a running load may survive the freeze. Returns when the cache has that key again.
+    private static void freezeDuring(CacheHandle cache, Runnable purge) {
+        HeldLoad load = cache.fill("a").hold("during the freeze");
+        CompletableFuture<Boolean> firstRead;
+        cache.driver().signal("STOP");
+        try {
+            purge.run();
+            // The read competes with everything else that the process does when it thaws.
+            firstRead = CompletableFuture.supplyAsync(() -> cache.has("a"), Thread::startVirtualThread);
+            pause(Duration.ofMillis(100));
+        } finally {
+            cache.driver().signal("CONT");
+        }
+        assertThat(firstRead.join()).as("a stale read").isFalse();
+
+        cache.fill("a");
+        load.finish();
+        assertPurged(cache, "during the freeze");
     }
 
     @Test
@@ -499,7 +513,7 @@ class ClientCachesIT extends ClientScenarios {
             HeldLoad load = unread.hold("during the lapse");
 
             together(hosts::closeAllLinks);
-            assertThat(assertUnconfirmed(unread, "other").code).isEqualTo("wait");
+            failure("wait", unread.beginPurge("other")::join); // even a read of the statistics could notice the lapse
             pause(LAPSE);
             assertBypassed(watched.awaitConnected(false), "a");
             List.of(watched.hold("b"), watched.hold("b")).forEach(HeldLoad::finish); // nothing is shared
