@@ -22,18 +22,11 @@ moment: Callable[[], int] = itertools.count(LONG_AGO + 1).__next__
 
 
 class DatedStore(Store):
-    def __init__(self, empty: Store, has_cluster: bool) -> None:
-        vars(self).update(vars(empty))
-        self._purged = [LONG_AGO] * SLOTS
-        # Without a cluster, it has missed no purge before its first use, so the request that creates it can fill it.
-        self._has_missed_nothing = not has_cluster
-
-    def _is_usable(self) -> bool:
-        purged = self._purged
-        is_usable = super()._is_usable()
-        if self._has_missed_nothing:
-            self._purged, self._has_missed_nothing = purged, False
-        return is_usable
+    def __init__(self, feed: Feed, name: str, options: Options, has_cluster: bool) -> None:
+        super().__init__(name, options.max_entries, options.ttl, lambda: feed._streams.get().term)
+        if not has_cluster:
+            # It has missed no purge, so the request that creates it can fill it.
+            self._term, self._purged = self._newest_term(), [LONG_AGO] * SLOTS
 
     def remove(self, keys: Iterable[str] | None) -> None:
         with self.lock:
@@ -61,8 +54,7 @@ class DatedCache(Cache):
     def __init__(self, feed: Feed, name: str, options: Options) -> None:
         super().__init__(feed, name, options)
         self.has_cluster = feed._http.get().settings.has_cluster
-        plain = self._stores
-        self._stores = PerProcess[Store](lambda _: DatedStore(plain.get(), self.has_cluster))
+        self._stores = PerProcess[Store](lambda _: DatedStore(feed, name, options, self.has_cluster))
 
     @property
     def store(self) -> DatedStore:

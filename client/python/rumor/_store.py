@@ -66,11 +66,11 @@ class Lookup:
     _ttl: float = 0
     _permit: _Permit | None = None
 
-    def fill(self, value: object, ttl: float | None = None) -> None:
+    def fill(self, value: object) -> None:
         """Stores the value of a miss once, unless a purge or a lapse of the lease has overtaken the lookup."""
         permit, self._permit = self._permit, None
         if permit:
-            permit.store.put(permit, value, ttl)
+            permit.store.put(permit, value)
 
 
 _NO_TERM = Term()
@@ -107,11 +107,11 @@ class Store:
             self._hits += count
             return hit
 
-    def put(self, permit: _Permit, value: object, ttl: float | None) -> None:
+    def put(self, permit: _Permit, value: object) -> None:
         if self._process == process_id():
             with self.lock:
                 if self._is_usable() and self._permits.get(permit.key) is permit:
-                    self._entries[permit.key] = Lookup(True, value, self._ttl if ttl is None else min(ttl, self._ttl))
+                    self._entries[permit.key] = Lookup(True, value, self._ttl)
 
     def remove(self, keys: Iterable[str] | None) -> None:
         """None stands for all keys."""

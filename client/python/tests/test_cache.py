@@ -97,9 +97,9 @@ class ReadTest(CacheTest):
         clock = mock.Mock(return_value=0)
         self.patch("rumor._store.clock", clock)
         rows = self.connect(max_entries=3, ttl=10)
-        for key, ttl in ("evicted", None), ("brief", 1), ("long", 100), ("usual", None):
-            rows._lookup(key).fill("old", ttl)
-        for clock.return_value, size in (0, 3), (2, 2), (11, 0):
+        for clock.return_value, key in enumerate(("evicted", "brief", "usual", "long")):
+            rows.get(key, lambda _: "old")
+        for clock.return_value, size in (3, 3), (11.5, 2), (14, 0):
             self.assertEqual(rows.stats.size, size)
         self.assertEqual(rows.get("long", new), "new")
 
