@@ -32,7 +32,7 @@ final class ExampleTerminals implements AutoCloseable {
 
     private static final Pattern KEEPS_RUNNING = Pattern.compile(
             "\\./rumor (cluster|daemon|watch|apply(?!.* --(once|dry-run))|tail(?!.* --limit)).*"
-                    + "|curl .*-N.*|(python3 web|venv/bin/python (app|pages|news)|node (shop|news)).*",
+                    + "|curl .*-N.*|(python3 web|venv/bin/python (app|pages|news)|node shop).*",
             Pattern.DOTALL);
 
     private static final Pattern NODES_START = Pattern.compile("\\./rumor (cluster|daemon).*");
