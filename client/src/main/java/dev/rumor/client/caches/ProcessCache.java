@@ -135,8 +135,9 @@ public final class ProcessCache<V extends @Nullable Object> implements Cache<V> 
         return hits.sum() + misses.sum() + bypassed.sum() > 0;
     }
 
-    /// Acts only on this process. The empty key stands for all.
-    void forget(String key) {
+    /// Acts only on this process. The empty key stands for all. The lock keeps a clear from replacing the moment of a
+    /// purge with an earlier one.
+    synchronized void forget(String key) {
         if (key.isEmpty()) {
             entries = new CacheEntries<>(options, nanos, moment());
         } else {

@@ -170,6 +170,18 @@ class ProcessCacheTest {
     }
 
     @Test
+    void aConcurrentClearDoesNotUndoAPurge() {
+        CompletableFuture<Void> clears = CompletableFuture.runAsync(
+                () -> IntStream.range(0, 20_000).forEach(k -> cache.forget("")), DaemonThreads.POOL);
+        do {
+            long began = ProcessCache.moment();
+            cache.forget("a");
+            cache.lookup("a", () -> began).fill("old");
+            assertThat(cache.lookup("a", () -> began).isHit()).isFalse();
+        } while (!clears.isDone());
+    }
+
+    @Test
     void keysThatOneBatchCannotNameClearTheCache() {
         List<String> many =
                 IntStream.rangeClosed(0, 4_096).mapToObj(k -> "k" + k).toList();
