@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from ._acks import Acks
 from ._consumer import ConsumerStream, Record
-from ._handle import Handle
+from ._handle import Handle, close_at_abrupt_exit
 from ._http import Connection, Http
 from ._lease import now
 from ._process import PerProcess
@@ -103,6 +103,8 @@ class Feed(Handle[FeedStream]):
     def __init__(self, http: PerProcess[Http], serves_stale: bool) -> None:
         self.caches: dict[str, BaseCache] = {}
         super().__init__(http, FeedStream(http.get(), self.caches, serves_stale))
+        if http.get().settings.has_cluster:
+            close_at_abrupt_exit()
 
     def _finish(self, deadline: float) -> None:
         for each in list(self.caches.values()):

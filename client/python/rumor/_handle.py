@@ -1,7 +1,10 @@
 """Gives each process its own stream, and closes the streams with their client or at the exit."""
 
 import atexit
+import os
+import threading
 import time
+from functools import cache
 from typing import Any, Generic, TypeVar
 
 from ._http import Http
@@ -62,6 +65,24 @@ def _close(handles: list[Handle[Any]]) -> None:
 
 def close_all(http: PerProcess[Http] | None = None) -> None:
     _close([each for each in list(_open.values()) if http in (None, each._http)])
+
+
+@cache
+def close_at_abrupt_exit() -> None:
+    """The workers of multiprocessing, Celery and RQ end with `os._exit`, and their leases would delay all purges."""
+    exit_now = os._exit
+
+    def close_and_exit(status: int) -> None:
+        try:
+            # The caller can be a signal handler, or a watchdog whose program hangs with a lock.
+            if any(each._streams.is_created() for each in list(_open.values())):
+                closing = threading.Thread(target=close_all, name="rumor-exit", daemon=True)
+                closing.start()
+                closing.join(2 * BRIEF_SECONDS)
+        finally:
+            exit_now(status)
+
+    os._exit = close_and_exit  # type: ignore[assignment]
 
 
 def _continue_callbacks() -> None:

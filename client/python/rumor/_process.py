@@ -28,6 +28,9 @@ class PerProcess(Generic[T]):
         # The inherited values stay, because their finalizers could wait for a lock of the parent.
         self._values = {process_id(): self.newest}
 
+    def is_created(self) -> bool:
+        return process_id() in self._values
+
     def get(self) -> T:
         # Each hit of a cache passes here, so it saves the call of `process_id`.
         try:

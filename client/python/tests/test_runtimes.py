@@ -129,6 +129,21 @@ class ForkTest(ClientTest):
         self.assertNotIn(ports["child"], (ports["before"], ports["after"]))
         self.assertEqual(self.daemon.ended, [])
 
+    def test_a_worker_of_multiprocessing_gives_up_the_lease_of_its_cache(self) -> None:
+        self.run_program(f"""
+            import multiprocessing, time, rumor._handle as handles
+            handles.BRIEF_SECONDS = {PATIENCE}
+            def work():
+                rows = rumor.cache("rows")
+                while not rows.connected:
+                    time.sleep(0.01)
+            worker = multiprocessing.get_context("fork").Process(target=work)
+            worker.start()
+            worker.join()
+            assert worker.exitcode == 0
+        """)
+        self.assertEqual(len(self.daemon.ended), 1)
+
     def test_what_survives_a_fork_does_not_speak_for_the_parent(self) -> None:
         self.rumor.get("key")
         inherited = self.rumor._http.get()
