@@ -12,6 +12,8 @@ const { Load } = require('./load.js');
 
 /** The purge of this key clears a cache. */
 const ALL = '';
+// No read joins an older load, so that one that hangs does not block its key.
+const MAX_SHARE_MS = 10_000;
 
 class Store {
   hits = 0;
@@ -23,7 +25,7 @@ class Store {
   servesStale = false;
   /** @type {import('lru-cache').LRUCache<string, { value: unknown }>} */
   #entries;
-  /** @type {Map<string, Load>} A purge removes the load of its key, which then is neither shared nor stored. */
+  /** @type {Map<string, { load: Load, began: number }>} A purge removes the load of its key, which then is neither shared nor stored. */
   #loads = new Map();
   /** One reading of the clock serves the lease and the time to live. */
   #time = 0;
@@ -53,10 +55,13 @@ class Store {
   #miss(id, key, load) {
     this.misses++;
     const running = this.#loads.get(id);
-    if (running) return running.wouldDeadlock() ? load(key) : running.join();
-    const own = new Load();
+    if (running && this.#time - running.began <= MAX_SHARE_MS) {
+      return running.load.wouldDeadlock() ? load(key) : running.load.join();
+    }
+    // A slow load keeps its entry, so that it can still store its value.
+    const own = Object.assign(running ?? {}, { load: new Load(), began: this.#time });
     this.#loads.set(id, own);
-    return own.run(async () => {
+    return own.load.run(async () => {
       try {
         const value = await load(key);
         if (this.#checkLease() && this.#loads.get(id) === own) this.#entries.set(id, { value });

@@ -112,6 +112,16 @@ test('concurrent misses share a load, but not after a purge', async () => {
   assert.deepEqual([...(await Promise.all(after)), await rows.get('a', assert.fail)], ['new', 'new', 'new']);
 });
 
+test('a load that hangs does not block its key', async context => {
+  const { rows } = await connect();
+  const { load, finish } = slowLoad();
+  const hung = rows.get('a', load);
+  suspend(context, 11_000);
+  assert.deepEqual([await rows.get('a', NEW), await rows.get('a', assert.fail)], ['new', 'new']);
+  finish('old');
+  assert.deepEqual([await hung, await rows.get('a', assert.fail)], ['old', 'new']);
+});
+
 test('a load may read its own key, and two loads each other', async () => {
   const { rows } = await connect();
   assert.equal(await rows.get('a', () => rows.get('a', OLD)), 'old');

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -21,16 +22,24 @@ final class CacheEntries<V extends @Nullable Object> {
     /// Whether a thread runs a shared load of any cache.
     private static final ThreadLocal<Boolean> IS_LOADING = ThreadLocal.withInitial(() -> false);
 
-    private final Cache<String, Lookup<V>> values;
+    /// No read joins an older load, so that one that hangs does not block its key.
+    private static final long MAX_SHARE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /// The loads that no purge has overtaken. The result returns the value or throws the exception.
-    private final Map<String, CompletableFuture<Supplier<V>>> loads = new HashMap<>();
+    /// @param result returns the value or throws the exception
+    private record Load<V extends @Nullable Object>(CompletableFuture<Supplier<V>> result, long beganNanos) {}
+
+    private final Cache<String, Lookup<V>> values;
+    private final LongSupplier nanos;
+
+    /// The loads that no purge has overtaken.
+    private final Map<String, Load<V>> loads = new HashMap<>();
 
     /// The moment of the last purge, by the hash of its key, so that a [#miss] needs no entry. The length is a prime.
     private final long[] purges = new long[1_021];
 
     /// @param cleared the [moment][ProcessCache#moment] before which no load may have begun
     CacheEntries(CacheOptions options, LongSupplier nanos, long cleared) {
+        this.nanos = nanos;
         Arrays.fill(purges, cleared);
         values = Caffeine.newBuilder()
                 .maximumSize(options.maxEntries())
@@ -45,8 +54,8 @@ final class CacheEntries<V extends @Nullable Object> {
     }
 
     V load(String key, Function<? super String, ? extends V> load) {
-        CompletableFuture<Supplier<V>> own = new CompletableFuture<>();
-        CompletableFuture<Supplier<V>> running;
+        Load<V> own = new Load<>(new CompletableFuture<>(), nanos.getAsLong());
+        Load<V> running;
         synchronized (this) {
             Lookup<V> filled = find(key);
             if (filled != null) {
@@ -56,12 +65,17 @@ final class CacheEntries<V extends @Nullable Object> {
         }
         if (running == null) {
             return run(key, load, own);
+        } else if (own.beganNanos - running.beganNanos > MAX_SHARE_NANOS) {
+            Lookup<V> miss = miss(key, ProcessCache.moment());
+            V value = load.apply(key);
+            miss.fill(value);
+            return value;
         }
         // The running load can itself wait for a load of this thread.
-        return IS_LOADING.get() ? load.apply(key) : running.join().get();
+        return IS_LOADING.get() ? load.apply(key) : running.result.join().get();
     }
 
-    private V run(String key, Function<? super String, ? extends V> load, CompletableFuture<Supplier<V>> own) {
+    private V run(String key, Function<? super String, ? extends V> load, Load<V> own) {
         boolean isNested = IS_LOADING.get();
         IS_LOADING.set(true);
         try {
@@ -71,13 +85,13 @@ final class CacheEntries<V extends @Nullable Object> {
                     values.put(key, new Lookup.Hit<>(value));
                 }
             }
-            own.complete(() -> value);
+            own.result.complete(() -> value);
             return value;
         } catch (Throwable thrown) {
             synchronized (this) {
                 loads.remove(key, own);
             }
-            own.complete(() -> {
+            own.result.complete(() -> {
                 throw thrown;
             });
             throw thrown;

@@ -82,6 +82,15 @@ class ProcessCacheTest {
     }
 
     @Test
+    void aLoadThatHangsDoesNotBlockItsKey() {
+        Read hung = begin("a");
+        nanos.addAndGet(11_000_000_000L);
+        assertThat(begin("a").finish("second")).isEqualTo("second");
+        assertThat(cache.get("a", key -> "unused")).isEqualTo("second");
+        assertThat(hung.finish("first")).isEqualTo("first");
+    }
+
+    @Test
     void anExceptionIsSharedButNotCached() {
         RuntimeException failure = new IllegalStateException("the database is down");
         Read first = begin("a");
