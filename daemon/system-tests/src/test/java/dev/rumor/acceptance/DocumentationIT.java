@@ -109,7 +109,8 @@ class DocumentationIT {
             const rumor = new Rumor();
             await rumor.consume('cache.*', path => cache.delete(path), { onGap: () => cache.clear(), name: 'purge' });
             const flags = await rumor.watch('flags/', { name: 'shop' });
-            setInterval(() => console.log('checkout:', flags.get('checkout') ?? 'on', 'cached:', ...cache.keys()), 1000);
+            const show = () => console.log('checkout:', flags.get('checkout') ?? 'on', 'cached:', ...cache.keys());
+            setInterval(show, 1000);
             """);
     }
 
