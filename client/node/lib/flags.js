@@ -35,6 +35,11 @@ const TYPES = {
 async function flags(context, prefix, { name, defaults, signal }) {
   checkName('flags', name);
   const declared = checkDefaults(defaults);
+  const odd = [...declared.keys()].find(key => /[\p{L}\p{N}]$/u.test(prefix) || (prefix && key.startsWith(prefix)));
+  if (odd) {
+    const remedy = "end the prefix with '/', and omit it from the names";
+    throw new TypeError(`the flag would have the key ${shown(prefix + odd)}; ${remedy}`);
+  }
   const values = new Map(declared);
   if (context.http.settings.hasNoCluster) return new Flags(WITHOUT_CLUSTER, values, true);
   /** @type {Map<string, Json>} */

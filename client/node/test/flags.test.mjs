@@ -138,3 +138,8 @@ test('only flags without a cluster can be overridden', async () => {
   assert.throws(() => flags.override({ other: 1 }), /declared are/);
   assert.deepEqual(read(), [true, 10]);
 });
+
+test('a prefix without its slash, or a name with the prefix, is an error', async () => {
+  await assert.rejects(rumor.flags('flags', { name: 'shop', defaults: { on: true } }), /'flagson'/);
+  await assert.rejects(rumor.flags('f/', { name: 'shop', defaults: { 'f/on': true } }), /'f\/f\/on'/);
+});

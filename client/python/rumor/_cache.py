@@ -168,8 +168,10 @@ class Caches:
         checked_name("cache", name)
         if type(options.max_entries) is not int or options.max_entries < 1:
             raise ValueError(f"max_entries must be an integer of at least 1, not {options.max_entries!r}")
-        if not options.ttl > 0:
-            raise ValueError(f"ttl must be more than 0 seconds, not {options.ttl}")
+        if not (isinstance(options.ttl, int | float) and options.ttl > 0):
+            raise ValueError(f"ttl must be a number of more than 0 seconds, not {options.ttl!r}")
+        if not isinstance(options.serve_stale, bool):
+            raise TypeError(f"serve_stale must be True or False, not {options.serve_stale!r}")
         with self._lock.get():
             self._http.get().if_open()
             if known := next((each.caches[name] for each in self._feeds.values() if name in each.caches), None):

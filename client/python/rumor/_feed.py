@@ -82,6 +82,8 @@ class FeedStream(ConsumerStream):
     def _check_end(self, line: Json) -> None:
         self.add_caches()
         if "error" in line:
+            if self._acks and self._acks.error is _REPLACED:
+                raise _REPLACED
             error = RumorError(line["error"], line["code"])
             # A stopping daemon waits for the end of each lease. After a removal, the caches still need a stream.
             if self._acks and (

@@ -35,6 +35,10 @@ class FlagsStream(WatchStream):
         for key, value in defaults.items():
             if not isinstance(key, str) or not key:
                 raise ValueError(f"the name of a flag must be a string that is not empty, not {key!r}")
+            if prefix[-1:].isalnum() or (prefix and key.startswith(prefix)):
+                raise ValueError(
+                    f"the flag would have the key {prefix + key!r}; end the prefix with '/', and omit it from the names"
+                )
             if type(value) not in _FORMS:
                 raise TypeError(f"the default of {key!r} must be bool, int, float or str, not {type(value).__name__}")
         super().__init__(http, None, prefix, checked_name("watch", name), None, binary=False)

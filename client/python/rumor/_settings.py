@@ -5,6 +5,7 @@ import re
 import socket
 import ssl
 from contextlib import suppress
+from numbers import Real
 from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import urlsplit
@@ -121,8 +122,8 @@ class Settings:
 
 
 def checked_seconds(name: str, seconds: float) -> float:
-    if not 0.001 <= seconds <= 86_400:
-        raise ValueError(f"{name} must be 0.001 to 86400 seconds, not {seconds}")
+    if not (isinstance(seconds, Real) and 0.001 <= seconds <= 86_400):
+        raise ValueError(f"{name} must be 0.001 to 86400 seconds, not {seconds!r}")
     return seconds
 
 

@@ -228,8 +228,6 @@ class RumorCache(BaseCache):  # type: ignore[misc, unused-ignore]
 def _open(name: str, options: Mapping[str, Any]) -> DatedCache:
     if unknown := sorted(options.keys() - _DEFAULTS.keys()):
         raise ValueError(f"unknown option {unknown[0]}; the options are {', '.join(_DEFAULTS)}")
-    if not isinstance(options["SERVE_STALE"], bool):
-        raise TypeError(f"SERVE_STALE must be True or False, not {options['SERVE_STALE']!r}")
     url, token_file, ca_file = address = options["URL"], options["TOKEN_FILE"], options["CA_FILE"]
     client = _clients.get(address) or _clients.setdefault(address, Rumor(url, token_file=token_file, ca_file=ca_file))
     # Each value has its own timeout, which can be longer than TIMEOUT.

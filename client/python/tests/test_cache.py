@@ -89,6 +89,8 @@ class ReadTest(CacheTest):
             self.assertRaisesRegex(ValueError, "1 to 64", self.rumor.cache, name)
         self.assertRaisesRegex(ValueError, "max_entries", self.rumor.cache, "other", max_entries=0)
         self.assertRaisesRegex(ValueError, "ttl", self.rumor.cache, "other", ttl=float("nan"))
+        self.assertRaisesRegex(ValueError, "ttl .* seconds, not '5m'", self.rumor.cache, "other", ttl="5m")
+        self.assertRaisesRegex(TypeError, "True or False", self.rumor.cache, "other", serve_stale="false")
         self.assertRaisesRegex(ValueError, "exists with", self.rumor.cache, "rows", serve_stale=True)
         self.assertRaisesRegex(TypeError, "AsyncRumor", rows.get, 0, asyncio.sleep)
         self.assertIs(self.rumor.cache("rows"), rows)

@@ -107,6 +107,8 @@ class FlagsTest(ClientTest):
         self.assertEqual(("of" in flags, "on" in flags), (False, True))
         self.assertRaisesRegex(TypeError, "bool, int, float or str", self.start, {"on": None})
         self.assertRaisesRegex(ValueError, "1 to 256", self.start, {})
+        self.assertRaisesRegex(ValueError, "'f/f/on'", self.start, {"f/on": True})
+        self.assertRaisesRegex(ValueError, "'fon'", self.rumor.flags, "f", name="shop", defaults={"on": True})
         self.assertRaisesRegex(ValueError, "1 to 64", self.rumor.flags, "f/", name="a b", defaults=DEFAULTS)
         self.fails("invalid", "RUMOR_URL=none", lambda: flags.override({"on": False}))
 

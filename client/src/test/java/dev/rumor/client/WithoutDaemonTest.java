@@ -99,6 +99,10 @@ class WithoutDaemonTest {
             assertThatThrownBy(() -> client.flags("flags/", "shop", Map.of("rate", 1f)))
                     .hasMessageEndingWith("not java.lang.Float");
             assertThatThrownBy(() -> client.flags("flags/", "shop", Map.of())).hasMessageContaining("1 to 256");
+            assertThatThrownBy(() -> client.flags("flags", "shop", Map.of("on", true)))
+                    .hasMessageContaining("'flagson'");
+            assertThatThrownBy(() -> client.flags("flags/", "shop", Map.of("flags/on", true)))
+                    .hasMessageContaining("'flags/flags/on'");
         }
     }
 }

@@ -45,6 +45,12 @@ public final class FlagWatch implements Flags {
             throw new IllegalArgumentException(
                     "declare 1 to " + JobReport.MAX_ITEMS + " flags with their defaults, not " + declared.size());
         }
+        for (String flag : declared.keySet()) {
+            if (prefix.matches("(?s).*[\\p{L}\\p{N}]") || !prefix.isEmpty() && flag.startsWith(prefix)) {
+                throw new IllegalArgumentException("the flag would have the key '" + prefix + flag
+                        + "'; end the prefix with '/', and omit it from the names");
+            }
+        }
     }
 
     /// The declared keys, with their prefix.

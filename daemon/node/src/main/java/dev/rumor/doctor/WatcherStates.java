@@ -94,7 +94,8 @@ public final class WatcherStates {
             return Optional.of(problem)
                     .filter(text -> !text.isEmpty())
                     .map(text -> finding(
-                            text, "read the log of " + program + ", remove the cause, and reload or restart it"));
+                            text,
+                            "read the log of " + program + ", remove the cause, and if needed reload or restart it"));
         }
 
         private Finding finding(String text, String remedy) {
