@@ -10,14 +10,17 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RunningConsumer;
 import dev.rumor.commands.RunningCommand.Result;
+import dev.rumor.node.AssembledNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
+import dev.rumor.protocol.cluster.Details;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -124,6 +127,22 @@ class PurgeCommandTest {
                 .containsExactly("n3 unknown: the host is absent");
         assertThat(purged).contains("a");
         assertThat(run(n1, "purge rows a --within 1h").code()).isEqualTo(4);
+    }
+
+    /// After a restart, the caches of a host can be known earlier than its new entry in the member list.
+    @Test
+    void aPurgeWaitsForAConnectedHostThatIsStillListedAsStopped() throws Exception {
+        startCache(n3);
+        AssembledNode.of(n3).setDetail(Details.STOPPED, "true");
+        await().until(() -> AssembledNode.of(n1).tcp().state().join().status().members().stream()
+                .anyMatch(each -> each.member().hasStopped()));
+
+        CompletableFuture<Handling> result = n1.purge("rows", List.of("a"), DAY);
+        await().until(() -> purged.contains("a"));
+        AssembledNode.of(n3).setDetail(Details.STOPPED, "");
+
+        assertThat(result.get(TestTimeout.LIMIT.toSeconds(), TimeUnit.SECONDS).unhandled())
+                .isEmpty();
     }
 
     @Test

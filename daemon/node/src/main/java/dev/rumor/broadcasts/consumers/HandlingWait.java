@@ -137,7 +137,10 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         boolean isTimeOver = hasAsked && remaining <= 0;
         knowsAll = knowsAll || isQuorumReached(isTimeOver);
         Set<String> hosts = hostsToAsk();
-        if (isTimeOver || knowsAll && isSettled() || (asksOnce || awaited.isPurge()) && hosts.isEmpty()) {
+        boolean awaitsRestart =
+                awaited.isPurge() && results.openHosts().stream().anyMatch(members::isRestarting);
+        boolean isFutile = (asksOnce || awaited.isPurge()) && hosts.isEmpty() && !awaitsRestart;
+        if (isTimeOver || knowsAll && isSettled() || isFutile) {
             end();
             return;
         }
@@ -145,7 +148,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         long pause = Math.min(
                 asksOnce ? SILENCE_PAUSE_MILLIS : awaited.pauseMillis(elapsedMillis(), holdMillis(), hosts.size()),
                 remaining);
-        proceedAfter(Math.clamp(pause, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+        proceedAfter(Math.clamp(awaitsRestart ? 0 : pause, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
         if (!hosts.isEmpty()) {
             ask(current, hosts);
         }

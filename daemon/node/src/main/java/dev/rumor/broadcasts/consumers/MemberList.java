@@ -1,6 +1,7 @@
 package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.query.MemberQueries;
 import java.util.List;
 import java.util.SortedMap;
@@ -27,6 +28,15 @@ public record MemberList(SortedMap<String, MemberStatus> byName) {
     public boolean canAnswer(String host) {
         MemberStatus status = byName.get(host);
         return status != null && MemberQueries.canAnswer(status);
+    }
+
+    /// Whether the host is connected, but has announced a stop. Its link is about to close, or it has restarted and its
+    /// new entry is on the way.
+    boolean isRestarting(String host) {
+        MemberStatus status = byName.get(host);
+        return status != null
+                && status.reachability() == Reachability.CONNECTED
+                && status.member().hasStopped();
     }
 
     /// The description of a consumer whose host has not answered.
