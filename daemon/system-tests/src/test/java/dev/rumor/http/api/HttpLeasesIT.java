@@ -221,7 +221,7 @@ class HttpLeasesIT {
     }
 
     @Test
-    void aSilentCacheDelaysAWaitUntilItsLeaseHasEndedAndReturnsWithAGap() throws Exception {
+    void aSilentCacheDelaysAWaitUntilItsLeaseHasEndedAndReturnsWithoutALoss() throws Exception {
         HttpConsumer other = open(TEMPORARY);
         long until = openCache();
         HttpConsumer cache = streams.getLast();
@@ -231,7 +231,10 @@ class HttpLeasesIT {
 
         await().until(() -> cache.next().has("code"));
         HttpConsumer again = open(CACHE + "&current&time=" + clock() + "&" + cache.process());
-        await().until(() -> again.next().has("gap"));
+        // It begins empty, and a gap would be a finding for a day.
+        for (JsonNode line = again.next(); !line.has("current"); line = again.next()) {
+            assertThat(line.propertyNames()).doesNotContain("gap");
+        }
     }
 
     @Test
