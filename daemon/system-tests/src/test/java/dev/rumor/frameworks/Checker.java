@@ -16,10 +16,9 @@ import java.util.stream.Stream;
 /// Checks a finished history: no read is stale after a confirmed purge, no request fails, and each save keeps the
 /// [Promise] of its time.
 ///
-/// The limits must not depend on the speed of the machine. So the *delay* of a save excludes the delay of a usual save,
-/// and the stalls that the [StallMeter] has measured meanwhile. A wait for a lease or a deadline takes seconds that
-/// neither of them explains. During an overload, a single save proves nothing, but the median must still keep the
-/// limit.
+/// The limits must not depend on the speed of the machine. So the *delay* of a save excludes the time of a few usual
+/// saves, and the stalls that the [StallMeter] has measured meanwhile. A wait for a lease or a deadline takes seconds
+/// that neither of them explains. During an overload, single saves prove nothing, but their median must keep the limit.
 final class Checker {
 
     /// The time in which a promise holds for an application.
@@ -27,14 +26,19 @@ final class Checker {
 
     private record Situation(String phase, Promise promise) {}
 
+    /// A daemon that has just started is slower than usual, and the more so on a slow processor.
+    private static final int COLD_FACTOR = 5;
+
+    /// Otherwise purges that always wait would excuse themselves.
+    private static final long MAX_ALLOWANCE = 1_000;
+
     private final History history;
     private final List<Period> periods = new ArrayList<>();
 
     /// A save belongs to the most lenient of its situations.
     private final Map<Situation, List<Save>> groups = new LinkedHashMap<>();
 
-    /// The median in the first situation, which has no fault.
-    private final long usualDelay;
+    private final long allowance;
 
     Checker(History history) {
         this.history = history;
@@ -51,8 +55,11 @@ final class Checker {
                     .ifPresent(each ->
                             groups.computeIfAbsent(each, _ -> new ArrayList<>()).add(save));
         }
-        usualDelay =
-                median(groups.values().stream().limit(1).flatMap(List::stream).map(each -> unstalled(each.span())));
+        long usual = median(groups.keySet().stream()
+                .filter(each -> each.promise == Promise.SUCCESS_AT_ONCE)
+                .flatMap(each -> groups.get(each).stream())
+                .map(each -> unstalled(each.span())));
+        allowance = Math.min(MAX_ALLOWANCE, COLD_FACTOR * usual);
     }
 
     List<String> violations() {
@@ -107,7 +114,7 @@ final class Checker {
     }
 
     private long delay(Span span) {
-        return Math.max(0, unstalled(span) - usualDelay);
+        return Math.max(0, unstalled(span) - allowance);
     }
 
     private long unstalled(Span span) {

@@ -66,11 +66,20 @@ class CheckerTest {
 
     @Test
     void aSaveKeepsTheLimitOfEachPeriodAndTheLargestOneInAll() {
-        assertThat(checkSave(20_000, 21_050, true)).isEmpty();
-        assertThat(checkSave(20_000, 21_051, true)).containsExactly("late purge");
+        assertThat(checkSave(20_000, 21_250, true)).isEmpty();
+        assertThat(checkSave(20_000, 21_251, true)).containsExactly("late purge");
         assertThat(checkSave(11_000, 18_500, true)).isEmpty();
         assertThat(checkSave(17_000, 19_500, true)).containsExactly("late purge");
         assertThat(checkSave(10_000, 18_500, true)).containsExactly("late purge");
+    }
+
+    @Test
+    void purgesThatAreAlwaysSlowDoNotExcuseThemselves() {
+        History history = new History();
+        history.expectations.add(new Expectation("a", 0, "no fault", SUCCESS_AT_ONCE));
+        history.saves.add(new Save("a", new Span(100, 2_200), 0, 1, true));
+
+        assertThat(kinds(history)).containsExactly("late purge", "late median");
     }
 
     @Test

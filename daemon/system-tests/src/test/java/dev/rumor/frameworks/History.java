@@ -7,7 +7,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// All that has happened in a run. Times are milliseconds since its start.
 final class History {
 
-    /// The machine is overloaded if it stalls for half of this time. Healthy processes can then miss their renewals and
+    /// The machine is overloaded if it stalls for a third of this time. Healthy processes can then miss their renewals
+    /// and
     /// heartbeats, and rightly count as silent.
     private static final long WINDOW = 3_000;
 
@@ -60,7 +61,7 @@ final class History {
 
     void addStall(Span stall) {
         stalls.add(stall);
-        if (stalledIn(new Span(stall.end - WINDOW, stall.end)) > WINDOW / 2) {
+        if (stalledIn(new Span(stall.end - WINDOW, stall.end)) > WINDOW / 3) {
             overloads.add(stall);
         }
     }

@@ -22,9 +22,10 @@ import java.util.function.BiConsumer;
 /// versions grow. All readers read it as soon as its purge is confirmed, and otherwise read random rows.
 final class Load implements AutoCloseable {
 
-    static final Duration SAVE_PAUSE = Duration.ofMillis(500);
+    /// A writer pauses for between half of this time and all of it.
+    static final Duration SAVE_PAUSE = Duration.ofMillis(700);
 
-    private static final int READ_PAUSE_MILLIS = 100;
+    private static final int READ_PAUSE_MILLIS = 50;
     private static final int ROWS_PER_WRITER = 2;
 
     private final History history;

@@ -34,9 +34,9 @@ final class SandboxMain {
             throws IOException, InterruptedException {
         Fleet fleet = new Fleet(directory, database, cache);
         History history = new History();
-        StallMeter.start(history, directory);
         try (Load load = new Load(fleet.applications, history)) {
             Scenario scenario = new Scenario(fleet, load, history);
+            StallMeter.start(history, directory);
             for (String phase : phases) {
                 System.out.printf("%s begins at %d ms, %s%n", phase, history.now(), Instant.now());
                 scenario.run(Phase.valueOf(phase));

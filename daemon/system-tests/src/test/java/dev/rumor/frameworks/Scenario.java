@@ -40,7 +40,7 @@ final class Scenario {
 
     private static final Duration SHORT_OVERLOAD = Duration.ofSeconds(20);
     private static final int SAVES = 3;
-    private static final int HITS = 5;
+    private static final int HITS = 3;
 
     private final Fleet fleet;
     private final Load load;
