@@ -8,8 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class History {
 
     /// The machine is overloaded if it stalls for a third of this time. Healthy processes can then miss their renewals
-    /// and
-    /// heartbeats, and rightly count as silent.
+    /// and heartbeats, and rightly count as silent.
     private static final long WINDOW = 3_000;
 
     /// The time in which the fleet recovers from an overload.
