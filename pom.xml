@@ -111,6 +111,7 @@
     <jackson-oldest.version>3.0.0</jackson-oldest.version>
     <micrometer-oldest.version>1.5.0</micrometer-oldest.version>
     <slf4j-oldest.version>1.7.1</slf4j-oldest.version>
+    <caffeine-oldest.version>3.2.0</caffeine-oldest.version>
     <sqlite-oldest.version>3.34.0</sqlite-oldest.version>
     <bouncycastle-oldest.version>1.71</bouncycastle-oldest.version>
     <snakeyaml-engine-oldest.version>2.5</snakeyaml-engine-oldest.version>

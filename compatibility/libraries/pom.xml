@@ -22,6 +22,7 @@
     <jackson.version>${jackson-oldest.version}</jackson.version>
     <micrometer.version>${micrometer-oldest.version}</micrometer.version>
     <slf4j.version>${slf4j-oldest.version}</slf4j.version>
+    <caffeine.version>${caffeine-oldest.version}</caffeine.version>
     <sqlite.version>${sqlite-oldest.version}</sqlite.version>
     <bouncycastle.version>${bouncycastle-oldest.version}</bouncycastle.version>
     <snakeyaml-engine.version>${snakeyaml-engine-oldest.version}</snakeyaml-engine.version>
@@ -43,6 +44,10 @@
     <dependency>
       <groupId>dev.rumor</groupId>
       <artifactId>rumor-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

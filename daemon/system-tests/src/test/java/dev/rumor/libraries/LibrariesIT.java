@@ -46,7 +46,9 @@ class LibrariesIT {
 
     @Test
     void theOldestProtobuf4HasAllThatRumorUses() throws IOException {
-        assertLinks(replace(current, protobuf("protobuf-4-oldest")));
+        List<Path> jars = new ArrayList<>(replace(current, protobuf("protobuf-4-oldest")));
+        jars.add(jar(oldest, "caffeine")); // the daemon has no cache of its own
+        assertLinks(jars);
     }
 
     @Test
