@@ -138,8 +138,22 @@ abstract class ClientScenarios {
         in(Language.selectedWithEmbedded(), steps);
     }
 
-    /// A failure of one language does not stop the others.
+    /// Begins again once if the machine was too slow, because the steps cannot know what such a request has done.
     private void in(List<Language> selected, Consumer<Language> steps) {
+        List<Throwable> failures = runAll(selected, steps);
+        if (!failures.isEmpty() && failures.stream().allMatch(each -> each.getCause() instanceof Driver.LateReport)) {
+            endScenario();
+            failures = runAll(selected, steps);
+        }
+        if (!failures.isEmpty()) {
+            AssertionError all = new AssertionError(failures.getFirst().getMessage(), failures.getFirst());
+            failures.stream().skip(1).forEach(all::addSuppressed);
+            throw all;
+        }
+    }
+
+    /// A failure of one language does not stop the others.
+    private List<Throwable> runAll(List<Language> selected, Consumer<Language> steps) {
         languages = new Phaser(selected.size());
         List<Throwable> failures = new CopyOnWriteArrayList<>();
         CompletableFuture<?>[] runs = selected.stream()
@@ -153,10 +167,8 @@ abstract class ClientScenarios {
         }
         if (!failures.isEmpty()) {
             shared.keySet().removeAll(drivers); // they can hang
-            AssertionError all = new AssertionError(failures.getFirst().getMessage(), failures.getFirst());
-            failures.stream().skip(1).forEach(all::addSuppressed);
-            throw all;
         }
+        return failures;
     }
 
     private void run(Language language, Consumer<Language> steps, List<Throwable> failures) {

@@ -74,6 +74,15 @@ final class Driver implements AutoCloseable {
         }
     }
 
+    /// A client gives the daemon less than a second for its report of a failed wait, and a busy machine can need more.
+    static final class LateReport extends AssertionError {
+        private static final long serialVersionUID = 1;
+
+        LateReport(ClientFailure cause) {
+            super("the report of a failed wait has not arrived: " + cause.getMessage(), cause);
+        }
+    }
+
     /// A request that runs in a thread or task of its own.
     record Pending(Driver driver, int number) {
 
@@ -230,6 +239,9 @@ final class Driver implements AutoCloseable {
     static String failure(String code, Runnable request) {
         ClientFailure failure = catchThrowableOfType(ClientFailure.class, request::run);
         assertThat(failure).as("an error with the code %s", code).isNotNull();
+        if (code.equals("wait") && failure.code.equals("outcome_unknown")) {
+            throw new LateReport(failure);
+        }
         assertThat(failure.code).as(failure.getMessage()).isEqualTo(code);
         return String.valueOf(failure.getMessage());
     }
