@@ -22,7 +22,8 @@ moment: Callable[[], int] = itertools.count(LONG_AGO + 1).__next__
 
 
 class DatedStore(Store):
-    def __init__(self, feed: Feed, name: str, options: Options, has_cluster: bool) -> None:
+    def __init__(self, feed: Feed, name: str, options: Options, has_cluster: bool, prefixes: list[str]) -> None:
+        self._prefixes = prefixes
         super().__init__(name, options.max_entries, options.ttl, lambda: feed._streams.get().term)
         if not has_cluster:
             # It has missed no purge, so the request that creates it can fill it.
@@ -34,7 +35,7 @@ class DatedStore(Store):
             if keys is None:
                 self._purged = [now] * SLOTS
             else:
-                keys = list(keys)
+                keys = [prefix + key for key in keys for prefix in self._prefixes]
                 for key in keys:
                     self._purged[hash(key) % SLOTS] = now
             super().remove(keys)
@@ -54,7 +55,16 @@ class DatedCache(Cache):
     def __init__(self, feed: Feed, name: str, options: Options) -> None:
         super().__init__(feed, name, options)
         self.has_cluster = feed._http.get().settings.has_cluster
-        self._stores = PerProcess[Store](lambda _: DatedStore(feed, name, options, self.has_cluster))
+        self._prefixes = [""]
+        self._stores = PerProcess[Store](lambda _: DatedStore(feed, name, options, self.has_cluster, self._prefixes))
+
+    def add_prefix(self, prefix: str) -> None:
+        """Django puts it before each key, but other programs purge the key that the application uses."""
+        if prefix not in self._prefixes:
+            with self.store.lock:
+                self._prefixes.append(prefix)
+                if self.has_cluster:
+                    self.store.remove(None)  # earlier purges have lacked this prefix
 
     @property
     def store(self) -> DatedStore:

@@ -64,6 +64,7 @@ class RumorCache(BaseCache):  # type: ignore[misc, unused-ignore]
             self._cache = _open(location or "django", options)
         except (TypeError, ValueError) as error:
             raise ImproperlyConfigured(f"invalid settings of RumorCache: {error}") from error
+        self._cache.add_prefix(f"{self.key_prefix}:{self.version}:")
         # A system check would come too late, because Django first imports this module while it runs the checks.
         if settings.SESSION_ENGINE == "django.contrib.sessions.backends.cache":
             backend = settings.CACHES.get(settings.SESSION_CACHE_ALIAS, {}).get("BACKEND")

@@ -253,6 +253,15 @@ class PermitsTest(Base):
         cache.get_or_set("c", lambda: self.purge_from_another_host(":1:c"))
         self.assertEqual((cache.get_many("abc"), self.purges()), ({"b": "old"}, []))
 
+    def test_other_programs_purge_the_key_that_the_application_uses(self) -> None:
+        shop = rumor.django.RumorCache("rows", {**settings.CACHES["default"], "KEY_PREFIX": "shop", "VERSION": 2})
+        for each in (cache, shop):
+            each.get_or_set("a", "old")
+            each.get_or_set("b", "old")
+        self.purge_from_another_host("a")
+        shop.get_or_set("c", lambda: self.purge_from_another_host("c"))
+        self.assertEqual([cache.get_many("abc"), shop.get_many("abc")], [{"b": "old"}] * 2)
+
     def test_a_new_connection_overtakes_a_fill(self) -> None:
         cache.get("a")
         with self.assertLogs("rumor", "WARNING"):
