@@ -50,7 +50,7 @@ class Caches {
     } else {
       parts.feed = options.serveStale ? this.#feeds.stale : this.#feeds.strict;
       parts.feed.add(name, parts.store);
-      parts.purges = new Purges(this.context, name);
+      parts.purges = new Purges(this.context, name, parts.feed);
     }
     const created = { cache: new Cache(parts), parts };
     this.#byName.set(name, created);

@@ -42,6 +42,10 @@ class Feed {
     else this.#timer ??= setTimeout(() => this.#replaceStream(), JOIN_MS).unref();
   }
 
+  get unreachableSince() {
+    return this.#stream?.unreachableSince ?? Infinity;
+  }
+
   /** A program that only purges needs no right to read, so errors are logged only after this call. */
   noteRead() {
     if (!this.#isRead && this.#unlogged && !this.#stream?.connected) this.context.logger.warn(this.#unlogged);

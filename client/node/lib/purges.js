@@ -72,10 +72,14 @@ class Purges {
   /** @type {(() => void) | undefined} */
   #forgetExit;
 
-  /** @param {import('./stream.js').Context} context @param {string} name */
-  constructor(context, name) {
+  /**
+   * @param {import('./stream.js').Context} context @param {string} name
+   * @param {import('./feed.js').Feed} feed notices an outage before the first purge does
+   */
+  constructor(context, name, feed) {
     this.context = context;
     this.name = name;
+    this.feed = feed;
   }
 
   /**
@@ -146,7 +150,8 @@ class Purges {
       return true;
     } catch (cause) {
       const error = asRumorError(cause, 'the request has failed', 'outcome_unknown');
-      this.#outage = { since: this.#outage?.since ?? Math.max(start, this.#lastAnswer), error };
+      const began = Math.max(Math.min(start, this.feed.unreachableSince), this.#lastAnswer);
+      this.#outage = { since: this.#outage?.since ?? began, error };
       // The daemon can have a lower limit for payloads than this client.
       this.#queue.takeOver(error.code === 'too_large' ? batch.add([ALL]) : batch);
       this.#failFast();

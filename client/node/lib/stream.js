@@ -54,6 +54,8 @@ class Stream {
   #ending;
   /** @type {RumorError | undefined} */
   lastError;
+  /** Since this time, no attempt has reached the daemon. */
+  unreachableSince = Infinity;
   /** Wakes `start`. */
   changed = () => {};
   #isClosed = false;
@@ -235,6 +237,8 @@ class Stream {
       this.isReady = this.isCurrent = false;
       if (this.#isClosed) break;
       this.#hasFailed = true;
+      const isAbsent = error.code === 'unreachable';
+      this.unreachableSince = isAbsent ? Math.min(this.unreachableSince, performance.now()) : Infinity;
       this.report(error);
       if (this.needsNewProcess) await this.#forgetProcess();
       if (this.#accepted === accepted) await this.#stayCounted(error);
@@ -256,6 +260,7 @@ class Stream {
       const response = await connection.limit(timeout, this.reader.open(connection));
       this.#accepted?.socket.destroy();
       this.#accepted = connection;
+      this.unreachableSince = Infinity;
       this.#process = response.headers['rumor-process']?.toString();
       acks = new Acks(
         this.reader.poll ?? ((body, failure, time) => this.#acknowledge(body, failure, time)),

@@ -43,7 +43,9 @@ class BaseCache:
         self._stores = PerProcess[Store](
             lambda _: Store(name, options.max_entries, options.ttl, lambda: feed._streams.get().term)
         )
-        self._purges = PerProcess[Purges](lambda _: Purges(feed._http.get(), name))
+        self._purges = PerProcess[Purges](
+            lambda _: Purges(feed._http.get(), name, lambda: feed._streams.get().unreachable_since)
+        )
 
     @property
     def stats(self) -> CacheStats:

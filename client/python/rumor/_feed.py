@@ -1,6 +1,7 @@
 """The stream that brings the purges to the caches of a client, and the lease that lets them serve."""
 
 import math
+import time
 from collections.abc import Iterator
 from functools import partial
 from http.client import HTTPResponse
@@ -42,6 +43,8 @@ class FeedStream(ConsumerStream):
         super()._reset(http)
         # A program that only purges needs no right to read, so errors stay quiet until the first read.
         self.is_quiet = True
+        # Since this time, no attempt has reached the daemon.
+        self.unreachable_since = math.inf
         # The caches that the newest connection covers.
         self._covered: dict[str, BaseCache] = {}
         self.term = Term(self._caches, math.inf if self._is_local else 0)
@@ -62,6 +65,7 @@ class FeedStream(ConsumerStream):
         return super()._open(connection, limit)
 
     def _read(self, batches: Iterator[list[Json]], acks: Acks) -> None:
+        self.unreachable_since = math.inf
         try:
             super()._read(batches, acks)
         finally:
@@ -98,6 +102,8 @@ class FeedStream(ConsumerStream):
 
     def _report(self, error: RumorError, cause: BaseException | None = None) -> None:
         if error is not _REPLACED:
+            is_absent = error.code == "unreachable"
+            self.unreachable_since = min(self.unreachable_since, time.monotonic()) if is_absent else math.inf
             super()._report(error, cause)
 
 

@@ -5,7 +5,7 @@ import json
 import math
 import threading
 import time
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from concurrent.futures import Future, InvalidStateError
 from contextlib import suppress
 
@@ -58,15 +58,16 @@ class _Batch:
 class Purges:
     """Belongs to one process. Each request has a thread, and at most one further thread waits for its turn."""
 
-    def __init__(self, http: Http, name: str) -> None:
-        self._http, self._name = http, name
+    def __init__(self, http: Http, name: str, unreachable_since: Callable[[], float]) -> None:
+        """The stream of the caches notices an outage before the first purge does."""
+        self._http, self._name, self._unreachable_since = http, name, unreachable_since
         self._changed = threading.Condition()
         self._queue = _Batch()
         self._open: set[_Batch] = set()
         self._has_sender = False
         self._last_request = self._last_answer = self._next_attempt = -math.inf
         self._pause = 0.0
-        # Since the last answer: when the first failed request was sent, and the newest error.
+        # Since the last answer: the start of the outage, and the newest error.
         self._outage: tuple[float, RumorError] | None = None
 
     def add(self, keys: Collection[str] | None, deadline: float) -> Outcome:
@@ -160,7 +161,8 @@ class Purges:
             self._outage = None
             batch.answer(error)
         else:
-            self._outage = self._outage[0] if self._outage else max(sent, self._last_answer), error
+            began = max(min(sent, self._unreachable_since()), self._last_answer)
+            self._outage = self._outage[0] if self._outage else began, error
             self._queue.callers |= {each: end for each, end in batch.callers.items() if not each.done()}
             self._fails_at_once()
 

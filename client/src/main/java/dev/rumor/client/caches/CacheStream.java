@@ -56,11 +56,17 @@ final class CacheStream {
     private @Nullable ClientProcess process;
 
     private volatile String logged = "";
+    private volatile long unreachableSince = Long.MAX_VALUE;
 
     CacheStream(CacheNode node, boolean servesStale) {
         this.node = node;
         this.name = servesStale ? "caches.stale" : "caches";
         this.kind = servesStale ? Lease.SHOWN : Lease.ENFORCED;
+    }
+
+    /// Since this time of [ClientCaches#millis], no attempt has reached the node.
+    long unreachableSince() {
+        return unreachableSince;
     }
 
     void add(String topic, ProcessCache<?> cache) {
@@ -112,8 +118,10 @@ final class CacheStream {
                 ClientCaches.LOG.log(
                         Level.WARNING, "the consumer " + name + " has no lease: " + reason + "; trying again");
             }
-            boolean isDenied = failure instanceof RumorException known && known.code() == ErrorCode.DENIED;
-            return isDenied ? DENIED_PAUSE_MILLIS : PAUSE_MILLIS;
+            ErrorCode code = failure instanceof RumorException known ? known.code() : null;
+            unreachableSince =
+                    code == ErrorCode.UNREACHABLE ? Math.min(unreachableSince, ClientCaches.millis()) : Long.MAX_VALUE;
+            return code == ErrorCode.DENIED ? DENIED_PAUSE_MILLIS : PAUSE_MILLIS;
         }
     }
 
@@ -123,6 +131,7 @@ final class CacheStream {
                 new TopicPatterns(topics.size() > TopicPatterns.MAX_PATTERNS ? List.of("cache.*") : topics);
         process = process == null ? ClientProcess.create("", true).with(kind) : process;
         CacheNode.Link opened = node.open(ConsumerOptions.of(name, patterns).temporary(), process);
+        unreachableSince = Long.MAX_VALUE;
         try {
             if (adopt(opened, topics.size())) {
                 StreamLease lease = opened.lease();

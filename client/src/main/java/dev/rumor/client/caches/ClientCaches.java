@@ -65,17 +65,24 @@ public final class ClientCaches {
             cache.beginWithoutLease();
         } else {
             addExitHook();
-            streams.computeIfAbsent(options.servesStale(), isStale -> new CacheStream(node, isStale))
-                    .add(topic, cache);
+            stream(node, options).add(topic, cache);
         }
         return cache;
+    }
+
+    private CacheStream stream(CacheNode source, CacheOptions options) {
+        return streams.computeIfAbsent(options.servesStale(), isStale -> new CacheStream(source, isStale));
+    }
+
+    static long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private Consumer<List<String>> purger(String name, CacheOptions options) {
         if (node == null) {
             return keys -> {};
         }
-        PurgeQueue queue = new PurgeQueue(name, node, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        PurgeQueue queue = new PurgeQueue(name, node, ClientCaches::millis, stream(node, options)::unreachableSince);
         queues.add(queue);
         if (isClosed) {
             queue.close();

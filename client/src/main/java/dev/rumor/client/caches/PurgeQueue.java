@@ -49,6 +49,9 @@ final class PurgeQueue {
     private final CacheNode node;
     private final LongSupplier clock;
 
+    /// The stream of the caches notices an outage before the first purge does.
+    private final LongSupplier unreachableSince;
+
     private final Set<String> keys = new LinkedHashSet<>();
     private long characters;
     private final List<Caller> callers = new ArrayList<>();
@@ -67,10 +70,11 @@ final class PurgeQueue {
     private long failingSince;
     private boolean isClosed;
 
-    PurgeQueue(String name, CacheNode node, LongSupplier clock) {
+    PurgeQueue(String name, CacheNode node, LongSupplier clock, LongSupplier unreachableSince) {
         this.name = name;
         this.node = node;
         this.clock = clock;
+        this.unreachableSince = unreachableSince;
         this.pauseEnd = clock.getAsLong();
     }
 
@@ -164,7 +168,7 @@ final class PurgeQueue {
 
     private synchronized void failed(Batch batch, RumorException reason) {
         openRequests--;
-        failingSince = failure == null ? batch.sent : failingSince;
+        failingSince = failure == null ? Math.min(batch.sent, unreachableSince.getAsLong()) : failingSince;
         failure = reason;
         pause = Math.min(Math.max(MIN_PAUSE, 2 * pause), MAX_PAUSE);
         pauseEnd = clock.getAsLong() + pause;

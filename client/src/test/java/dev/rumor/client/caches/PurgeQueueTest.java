@@ -26,7 +26,7 @@ class PurgeQueueTest {
 
     private final FakeCacheNode node = new FakeCacheNode();
     private final AtomicLong clock = new AtomicLong(-7_000);
-    private final PurgeQueue queue = new PurgeQueue("rows", node, clock::get);
+    private final PurgeQueue queue = new PurgeQueue("rows", node, clock::get, () -> Long.MAX_VALUE);
 
     @AfterEach
     void close() {

@@ -475,6 +475,19 @@ class ClientCachesIT extends ClientScenarios {
         });
     }
 
+    /// Otherwise, each worker would block once during an outage. The deadline is shorter than that delay.
+    @Test
+    void theFirstPurgeOfAProcessFailsAtOnceIfItsDaemonHasBeenDownForLong() {
+        inEachLanguage(language -> {
+            CacheHandle cache = CacheHandle.open(startNew(language, n2), "outage-" + language, "within", 4_500)
+                    .fill("a");
+            together(n2::kill);
+            cache.awaitConnected(false);
+            pause(LAPSE);
+            assertThat(assertUnconfirmed(cache, "a")).returns("unreachable", each -> each.code);
+        });
+    }
+
     @Test
     void aPurgeEndsAtItsDeadlineIfItsDaemonHangsAndNamesADeadHost() {
         inEachLanguage(language -> {
