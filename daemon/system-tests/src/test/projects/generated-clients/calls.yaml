@@ -58,6 +58,9 @@
 - { records: { topics: [b, c] }, has: '"payload":"Åre","cursor":"(?<cursor>[^"]+).*\n.*/wCA' }
 - { recordsAfter: { body: $cursor, limit: 1 }, has: '^[^\n]*"topic":"c"[^\n]*\n$' }
 - { latestBroadcasts: { topics: [b, c] }, has: '/wCA.*"payload":"Åre"' }
+- { purgeCache: { name: rows, body: [Åre, "42"], within: 5m }, status: 201, has: '"handled":true' }
+- { clearCache: { name: rows }, status: 201, has: '"handled":true' }
+- { records: { topics: [cache.rows] }, has: '"payload":"Åre".*\n.*"payload":"42".*\n.*"payload":""' }
 - { gossip: { body: "42" }, status: 201 }
 
 # Services

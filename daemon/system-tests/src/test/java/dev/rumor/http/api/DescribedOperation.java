@@ -70,6 +70,8 @@ record DescribedOperation(JsonNode api, JsonNode operation) {
             byte[] bytes =
                     value.isBinary() ? value.binaryValue() : value.asString().getBytes(UTF_8);
             argument.put("in", "bytes").put("value", Base64.getEncoder().encodeToString(bytes));
+        } else if (schema.at("/items/type").asString("").equals("string")) {
+            argument.put("name", "requestBody"); // the generator's name for a list without a model
         } else if (!value.isString()) {
             String model = schema.findValue("$ref").asString().replaceAll(".*/", "");
             argument.put("name", camelCase(model)).put("model", model);
