@@ -23,7 +23,7 @@ public interface WatcherGate {
     void failed(String cursor, String reason, String output);
 
     /// Like [#failed] for the rollouts of these keys, and like [#succeeded] for the others. Without keys, all fail.
-    void refused(String cursor, String reason, List<String> keys);
+    void refused(String cursor, String reason, String output, List<String> keys);
 
     /// A sign of life of a watch with a name, and of no other watcher. Its processes together are one gate: a
     /// refusal fails it, but a process that starts, ends or is silent does not count while another has accepted

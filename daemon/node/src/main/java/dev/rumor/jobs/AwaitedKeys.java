@@ -61,6 +61,9 @@ record AwaitedKeys(
     /// A watch of flags accepts a mistyped key, because it ignores that key.
     @Override
     public Function<JobEntry, Optional<String>> objections(List<JobEntry> all) {
+        if (all.stream().allMatch(each -> each.declared().isEmpty())) {
+            return Awaited.super.objections(all);
+        }
         List<JobEntry> kinds = all.stream()
                 .map(each -> each.with(Lifespan.TEMPORARY))
                 .distinct()

@@ -95,7 +95,7 @@ final class WatchProcess implements NamedWatch {
         } else if (refusal.isEmpty()) {
             gate.succeeded(cursor);
         } else {
-            gate.refused(cursor, refusal, refusedKeys);
+            gate.refused(cursor, refusal, "", refusedKeys);
         }
         flags = new JobReport.Flags(flags.declared(), refusedKeys);
         result = JobReport.Result.of(cursor, refusal);

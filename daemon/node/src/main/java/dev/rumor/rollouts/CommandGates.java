@@ -359,16 +359,16 @@ public final class CommandGates {
         }
 
         @Override
-        public void refused(String cursor, String reason, List<String> keys) {
+        public void refused(String cursor, String reason, String output, List<String> keys) {
             if (keys.isEmpty()) {
-                failed(cursor, reason, "");
+                failed(cursor, reason, output);
                 return;
             }
             change(() -> {
                 accept(cursor);
                 Set<Long> marks = new HashSet<>(applied);
                 marks.removeIf(mark -> keys.stream().noneMatch(shown.getOrDefault(mark, Map.of())::containsKey));
-                fail(marks, reason, "");
+                fail(marks, reason, output);
             });
         }
 

@@ -41,6 +41,9 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     private static final ConsumerResult CUT_SHORT =
             ConsumerMapper.cutShort("unknown: the daemon has stopped before the end of the wait");
 
+    private static final ConsumerResult NO_CACHE =
+            ConsumerResults.result("", "", ConsumerResult.State.HANDLED, "handled: no process has this cache");
+
     private final ConsumerRegistry.Parts parts;
     private final ConsumerRegistry<T> registry;
     private final Awaited<T> awaited;
@@ -136,14 +139,13 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         long remaining = remainingMillis();
         boolean isTimeOver = hasAsked && remaining <= 0;
         knowsAll = knowsAll || isQuorumReached(isTimeOver);
-        Set<String> hosts = hostsToAsk();
-        boolean awaitsRestart =
-                awaited.isPurge() && results.openHosts().stream().anyMatch(members::isRestarting);
-        boolean isFutile = (asksOnce || awaited.isPurge()) && hosts.isEmpty() && !awaitsRestart;
-        if (isTimeOver || knowsAll && isSettled() || isFutile) {
+        if (isTimeOver || knowsAll && isSettled() || isFutile()) {
             end();
             return;
         }
+        Set<String> hosts = hostsToAsk();
+        boolean awaitsRestart =
+                awaited.isPurge() && results.openHosts().stream().anyMatch(members::isRestarting);
         hasAsked = true;
         long pause = Math.min(
                 asksOnce ? SILENCE_PAUSE_MILLIS : awaited.pauseMillis(elapsedMillis(), holdMillis(), hosts.size()),
@@ -169,7 +171,16 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     }
 
     private boolean isSettled() {
-        return results.openHosts().isEmpty() && unanswered.isEmpty();
+        return results.openHosts().stream().noneMatch(this::waitsFor) && unanswered.isEmpty();
+    }
+
+    private boolean waitsFor(String host) {
+        return !awaited.isPurge() || members.canAnswer(host) || members.isRestarting(host);
+    }
+
+    /// Other waits go on, because an absent member can return.
+    private boolean isFutile() {
+        return (asksOnce || awaited.isPurge() && isSettled()) && hostsToAsk().isEmpty();
     }
 
     private Set<String> hostsToAsk() {
@@ -215,11 +226,9 @@ final class HandlingWait<T extends ProgramEntry<T>> {
 
     /// The last step is a task of its own, because the node can be handling an event.
     private void endIfSettled() {
-        if (awaited.isPurge() ? results.openHosts().stream().anyMatch(members::canAnswer) : !isSettled()) {
+        if (!isSettled()) {
             return;
-        } else if (knowsAll
-                || isQuorumReached(false)
-                || awaited.isPurge() && hostsToAsk().isEmpty()) {
+        } else if (knowsAll || isQuorumReached(false) || isFutile()) {
             proceedAfter(0);
         } else if (quorum.hasDifferences() || hasLaggard) {
             proceedSoon();
@@ -270,8 +279,9 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
         List<ConsumerResult> report = new ArrayList<>(results.report(members));
         if (!knowsAll && (!asksOnce || Handling.areHandled(report))) {
-            report.removeIf(each -> each.host().isEmpty());
             report.addFirst(describeQuorum());
+        } else if (report.isEmpty() && awaited.isPurge()) {
+            report.add(NO_CACHE);
         }
         if (!unanswered.isEmpty() && Handling.areHandled(report)) {
             String text = "unknown: no answer from " + ReaderText.abridge(List.copyOf(unanswered))

@@ -156,7 +156,7 @@ final class WaitResults<T extends ProgramEntry<T>> {
         }
     }
 
-    /// Sorted by host and name. The end of a process fails a wait only if no other consumer is left.
+    /// Sorted by host and name. The end of a process fails no purge, and another wait only if no consumer is left.
     List<ConsumerResult> report(MemberList members) {
         List<ConsumerResult> shown = new ArrayList<>();
         List<ConsumerResult> ended = new ArrayList<>();
@@ -193,10 +193,8 @@ final class WaitResults<T extends ProgramEntry<T>> {
         shown.removeIf(each -> each.state() == State.HANDLED && failed.contains(each));
         shown.forEach(failed::remove);
         shown.addAll(failed);
-        if (shown.isEmpty() && awaited.isPurge()) {
-            return List.of(ConsumerResults.result("", "", State.HANDLED, "handled: no process has this cache"));
-        }
-        return (shown.isEmpty() ? ended : shown).stream().sorted(ORDER).toList();
+        return (shown.isEmpty() && !awaited.isPurge() ? ended : shown)
+                .stream().sorted(ORDER).toList();
     }
 
     private String describeSilence(Known<T> consumer, MemberList members) {

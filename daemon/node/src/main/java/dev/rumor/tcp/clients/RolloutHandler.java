@@ -99,15 +99,10 @@ final class RolloutHandler {
                     .orElse("")));
         }
         String cursor = report.cursor();
-        gate.ifPresent(open -> {
-            if (report.failure().isEmpty()) {
-                open.succeeded(cursor);
-            } else if (report.refused().isEmpty()) {
-                open.failed(cursor, report.failure().get(), report.output());
-            } else {
-                open.refused(cursor, report.failure().get(), report.refused());
-            }
-        });
+        gate.ifPresent(open -> report.failure()
+                .ifPresentOrElse(
+                        reason -> open.refused(cursor, reason, report.output(), report.refused()),
+                        () -> open.succeeded(cursor)));
     }
 
     /// Call this for each batch of a read.
