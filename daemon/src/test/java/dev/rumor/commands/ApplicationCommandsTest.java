@@ -99,6 +99,8 @@ class ApplicationCommandsTest {
 
     @Test
     void aWaitCoversEachProcess() {
+        // A watch starts without a lease while a new cluster agrees on its version.
+        await().until(() -> flags.stream().allMatch(WatchedValues::isConnected));
         assertFlags("on");
         Result result = run(n1, "set flags/checkout off" + HANDLED);
 
